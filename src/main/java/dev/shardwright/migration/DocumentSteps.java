@@ -13,6 +13,7 @@ import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.DocumentCopy;
+import dev.shardwright.migration.documents.LostCopies;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.plan.OrderProgress;
@@ -35,6 +36,9 @@ final class DocumentSteps {
     /** With these reasons, the step itself has waited already. */
     static final Set<Reason> RUNNING =
             Set.of(SnapshotReason.Copying, SnapshotReason.CatchUpCopying, SnapshotReason.DeltaCopying);
+
+    /** While the Migration waits for the user, it looks this often for an index that must be copied again. */
+    static final Duration WATCH = Duration.ofMinutes(1);
 
     private static final Duration SLOW_POLL = Duration.ofSeconds(1);
     /** After this time, the status gets the progress, and the workflow reads its resource again. */
@@ -83,11 +87,49 @@ final class DocumentSteps {
         context.aliases().detachRemoved(Set.copyOf(copies.values()));
     }
 
-    /** While the user decides, no pod needs to run. */
-    void pauseIfWaiting() {
-        if (context.spec().copiesDocuments() && (context.move() == Move.Wait || CatchUp.isStuck(context.migration()))) {
+    /**
+     * While the user decides, no pod needs to run. A copy that is of no use any more is named, and stays until the user
+     * acts: the source may have lost its documents by mistake.
+     *
+     * @return false if the first copy goes on
+     */
+    boolean watchCopies() {
+        boolean isCopied = MigrationStatusFactory.isCopied(context.migration());
+        if (context.move() == Move.Wait || CatchUp.isStuck(context.migration())) {
             context.documents().pause();
+            LostCopies lost;
+            try {
+                lost = context.documents().lostCopies();
+            } catch (WaitingException e) {
+                if (isCopied) {
+                    // A cluster may restart during the wait. Each order checks this again.
+                    return true;
+                }
+                throw e;
+            }
+            if (!lost.isEmpty() && !lost.isAnyAbsent()) {
+                waitWith(lost);
+            }
+            isCopied &= lost.isEmpty();
         }
+        if (!isCopied) {
+            context.next(context.report().at(Phase.Copying).toBuilder()
+                    .round(CatchUp.currentRound(context.migration()) + 1)
+                    .build());
+        }
+        return isCopied;
+    }
+
+    private void waitWith(LostCopies lost) {
+        WaitingException wait = CatchUp.isStuck(context.migration())
+                ? new WaitingException(
+                        SnapshotReason.BlockTooLong, context.report().blockTooLong())
+                : new WaitingException(
+                        SnapshotReason.Waiting,
+                        lost.text() + ". To copy an index now, delete it on the target. Otherwise, setting"
+                                + " spec.cutover.move to Proceed deletes and copies it before writes are blocked");
+        context.write(context.report().waitingToCopyAgain(lost.text(), wait.reason(), wait.getMessage()));
+        throw wait;
     }
 
     void copyChanges() {
@@ -131,6 +173,10 @@ final class DocumentSteps {
         List<PendingPolicy> policies = context.policies().pending(source);
         DocumentCopy.Count count = copy.count();
         Optional<String> changed = context.aliases().difference(source);
+        if (changed.isEmpty()) {
+            // A write block does not keep mappings or settings from changing.
+            changed = copy.outdatedIndex();
+        }
         if (changed.isEmpty()) {
             changed = context.changedIndex();
         }
@@ -192,8 +238,7 @@ final class DocumentSteps {
         }
         context.aliases().deleteReplaced(source, context::created);
         try {
-            context.documents().order(number, task);
-            return true;
+            return context.documents().order(number, task, lost -> announce(lost, task));
         } catch (WaitingException e) {
             if (task != Task.Finish || !SnapshotReason.CannotCopy.equals(e.reason())) {
                 throw e;
@@ -201,6 +246,15 @@ final class DocumentSteps {
             context.next(context.report().reopening(e.reason(), e.getMessage()));
             return false;
         }
+    }
+
+    /** Whether the order may copy these indices again. That takes long, so only the first copy does it. */
+    private boolean announce(LostCopies lost, Task task) {
+        context.next(
+                task == Task.Finish
+                        ? context.report().reopening(SnapshotReason.CannotCopy, lost.text())
+                        : context.report().copyingFromStart(lost.text()));
+        return task == Task.Compare;
     }
 
     private boolean await(int order, Task task) {
@@ -214,9 +268,14 @@ final class DocumentSteps {
             throw new WaitingException(running(), "waiting until the nodes accept the temporary login of the Job");
         }
         Instant end = context.now().plus(ATTEMPT);
-        while (!progress.isDone()
-                && progress.problem().isEmpty()
-                && context.now().isBefore(end)) {
+        while (!progress.isDone()) {
+            if (!copy.answer(progress.requests())) {
+                nextRound(CatchUp.currentRound(context.migration()) + 1);
+                return false;
+            }
+            if (progress.problem().isPresent() || !context.now().isBefore(end)) {
+                break;
+            }
             context.run().sleep(task == Task.Compare ? SLOW_POLL : POLL);
             progress = copy.progress(order);
         }
@@ -240,7 +299,8 @@ final class DocumentSteps {
             throw new WaitingException(
                     SnapshotReason.JobNotRunning, context.documents().trouble().orElse(problem));
         }
-        if (report.state() == CopyReport.State.Outdated || context.documents().needsNewOrder()) {
+        if (report.state() == CopyReport.State.Outdated
+                || context.documents().outdatedIndex().isPresent()) {
             nextRound(CatchUp.currentRound(context.migration()) + 1);
             return;
         }

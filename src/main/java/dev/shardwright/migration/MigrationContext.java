@@ -207,7 +207,9 @@ final class MigrationContext {
         }
         DocumentCopy copy = documents();
         Map<String, String> marks = copy.marks();
-        return clusters.findChange(spec().indices(), marks.keySet(), index -> !copy.hasMark(index, marks.get(index)));
+        Map<String, String> now = copy.marksNow(marks.keySet());
+        return clusters.findChange(
+                spec().indices(), marks.keySet(), index -> !marks.get(index).equals(now.get(index)));
     }
 
     /** The indices that this Migration has filled on the target, with their names there. */

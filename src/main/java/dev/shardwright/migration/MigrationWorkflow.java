@@ -105,8 +105,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             case Restoring -> firstCopy.restoreFirstSnapshot();
             case Copying -> documents.copyAll();
             case Waiting -> {
-                documents.pauseIfWaiting();
-                catchUp.waitForCutover();
+                if (!context.spec().copiesDocuments() || documents.watchCopies()) {
+                    catchUp.waitForCutover();
+                }
             }
             case CatchUpCopying -> documents.copyChanges();
             case DeltaCopying -> documents.copyLastChanges();
@@ -145,7 +146,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     private Duration usualPause(Reason reason) {
         if (NEEDS_USER.contains(reason)) {
-            return Duration.ofHours(1);
+            boolean hasCopies = context.spec().copiesDocuments() && context.phase() == Phase.Waiting;
+            return hasCopies ? DocumentSteps.WATCH : Duration.ofHours(1);
         }
         if (DocumentSteps.RUNNING.contains(reason)) {
             return DocumentSteps.POLL;

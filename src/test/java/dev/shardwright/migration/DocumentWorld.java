@@ -28,6 +28,8 @@ import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.migration.documents.OperatorPod;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
+import dev.shardwright.migration.documents.order.Histories;
+import dev.shardwright.migration.documents.order.LayoutRequest;
 import dev.shardwright.migration.documents.resources.CopyJob;
 import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -37,6 +39,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,10 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
     final FakeDefinitions targetDefinitions = new FakeDefinitions();
     private final MigrationReferences references =
             new MigrationReferences(kubernetes, new OperatorPod("ns", "operator"));
+    /** Those that the pod waits for, by index. */
+    private final Map<String, LayoutRequest> requests = new HashMap<>();
+
+    private int begun;
     private int done;
 
     /** @param spec lines of YAML */
@@ -129,19 +136,24 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
             return;
         }
         CopyOrder order = Json.convert(stored, CopyOrder.class);
+        if (begun != order.number()) {
+            begun = order.number();
+            requests.clear();
+        }
         CopyReport.State state = order.indices().isEmpty()
                 ? CopyReport.State.Done
-                : trouble.apply(order).orElseGet(() -> copy(order));
+                : trouble.apply(order).orElseGet(() -> copy(order, control));
         targetLayouts.documents.put(
                 control.uuid + CopyReport.id(0),
-                Json.tree(new CopyReport(order.number(), state, 0, 0, 0, "document 7")));
+                Json.tree(
+                        new CopyReport(order.number(), state, 0, 0, 0, "document 7", List.copyOf(requests.values()))));
         if (state == CopyReport.State.Done) {
             done = order.number();
             afterOrder.accept(order);
         }
     }
 
-    private CopyReport.State copy(CopyOrder order) {
+    private CopyReport.State copy(CopyOrder order, FakeIndex control) {
         String role = Json.text(kubernetes
                 .all(ClusterContent.class)
                 .map(content -> content.getSpec().roles())
@@ -152,13 +164,27 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
             if (from == null
                     || to == null
                     || !from.uuid.equals(index.sourceUuid())
-                    || !to.uuid.equals(index.targetUuid())) {
+                    || !to.uuid.equals(index.targetUuid())
+                    || Histories.differ(index.histories().source(), FakeLayouts.historyOf(from))
+                    || Histories.differ(index.histories().target(), FakeLayouts.historyOf(to))) {
                 return CopyReport.State.Outdated;
             }
             if (!role.contains('"' + index.target() + '"')) {
                 return CopyReport.State.Waiting;
             }
+            if (index.revision() != null
+                    && !index.revision().equals(sourceLayouts.layoutOf(from).revision())) {
+                LayoutRequest request = requests.computeIfAbsent(from.name, LayoutRequest::of);
+                if (!targetLayouts.documents.containsKey(control.uuid + request.id())) {
+                    return CopyReport.State.Working;
+                }
+            }
             assertThat(to.settings).doesNotContainKeys("index.default_pipeline", Application.POLICY);
+            if (!to.uuid.equals("theirs") && !to.documents.equals(from.documents)) {
+                assertThat(targetLayouts.mappingsOf(to).path("properties"))
+                        .as("the fields of %s when it gets documents", to.name)
+                        .containsAll(sourceLayouts.mappingsOf(from).path("properties"));
+            }
             to.documents.clear();
             to.documents.putAll(from.documents);
         }

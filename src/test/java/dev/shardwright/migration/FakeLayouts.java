@@ -15,6 +15,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.layout.LayoutApi;
+import dev.shardwright.base.elasticsearch.layout.WriteState;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
@@ -64,15 +65,22 @@ final class FakeLayouts implements LayoutApi {
             switch (method.getName()) {
                 case "putObject" -> templates.add((String) arguments[1]);
                 case "deleteObject" -> templates.remove((String) arguments[1]);
-                case "putIndexSettings" ->
-                    ((Map<?, ?>) arguments[1]).forEach((key, value) -> cluster.indices
-                            .get((String) arguments[0])
-                            .settings
-                            .compute((String) key, (name, old) -> ((JsonNode) value).asText(null)));
+                case "putIndexSettings" -> {
+                    return putSettings(cluster.indices.get((String) arguments[0]), (Map<?, ?>) arguments[1]);
+                }
                 default -> throw new AssertionError(method.getName());
             }
             return accepted(new Done());
         });
+    }
+
+    private static Reply<Outcome<Done>> putSettings(FakeIndex index, Map<?, ?> settings) {
+        if (index.open && settings.keySet().stream().anyMatch(key -> ((String) key).startsWith("index.analysis."))) {
+            return refused(400, "illegal_argument_exception", "Can't update non dynamic settings for open indices");
+        }
+        settings.forEach(
+                (key, value) -> index.settings.compute((String) key, (name, old) -> ((JsonNode) value).asText(null)));
+        return accepted(new Done());
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -88,17 +96,32 @@ final class FakeLayouts implements LayoutApi {
 
     @Override
     public Reply<Outcome<IndexDefinition>> layout(String name) {
-        return of(name, index -> {
-            ObjectNode aliases = JsonNodeFactory.instance.objectNode();
-            index.aliases.keySet().forEach(aliases::putObject);
-            return accepted(new IndexDefinition(
-                    name,
-                    index.uuid,
-                    index.shards.size(),
-                    mappingsOf(index).deepCopy(),
-                    (ObjectNode) Json.tree(index.settings),
-                    aliases));
-        });
+        return of(name, index -> accepted(layoutOf(index)));
+    }
+
+    @Override
+    public Reply<Outcome<List<IndexDefinition>>> layouts(List<String> names) {
+        Optional<String> missing = names.stream()
+                .filter(name -> !cluster.indices.containsKey(name))
+                .findFirst();
+        return missing.isPresent()
+                ? refused(404, "index_not_found_exception", "no such index [" + missing.get() + "]")
+                : accepted(names.stream()
+                        .map(cluster.indices::get)
+                        .map(this::layoutOf)
+                        .toList());
+    }
+
+    IndexDefinition layoutOf(FakeIndex index) {
+        ObjectNode aliases = JsonNodeFactory.instance.objectNode();
+        index.aliases.keySet().forEach(aliases::putObject);
+        return new IndexDefinition(
+                index.name,
+                index.uuid,
+                index.shards.size(),
+                mappingsOf(index).deepCopy(),
+                (ObjectNode) Json.tree(index.settings),
+                aliases);
     }
 
     ObjectNode mappingsOf(FakeIndex index) {
@@ -128,7 +151,7 @@ final class FakeLayouts implements LayoutApi {
         return accepted(new Done());
     }
 
-    /** A field can be added, and its type cannot change. */
+    /** A field can be added, and its type cannot change. What the request lacks stays, and null removes a runtime field. */
     @Override
     public Reply<Outcome<Done>> putMapping(String name, ObjectNode next) {
         return of(name, index -> {
@@ -136,7 +159,17 @@ final class FakeLayouts implements LayoutApi {
                     .equals(next.path("properties").path(field.getKey())))) {
                 return refused(400, "illegal_argument_exception", "mapper cannot be changed");
             }
-            mappings.put(index.uuid, next.deepCopy());
+            ObjectNode merged = mappingsOf(index);
+            next.properties().forEach(part -> {
+                if (part.getKey().equals("runtime")) {
+                    merged.withObject("/runtime")
+                            .setAll((ObjectNode) part.getValue().deepCopy());
+                    merged.withObject("/runtime").properties().removeIf(field -> field.getValue()
+                            .isNull());
+                } else {
+                    merged.set(part.getKey(), part.getValue().deepCopy());
+                }
+            });
             return accepted(new Done());
         });
     }
@@ -167,8 +200,21 @@ final class FakeLayouts implements LayoutApi {
     }
 
     @Override
-    public Reply<Outcome<String>> writeMark(String name) {
-        return of(name, index -> accepted(index.uuid + " " + index.operations));
+    public Reply<Outcome<Map<String, WriteState>>> writeStates(List<String> names) {
+        Map<String, WriteState> states = new HashMap<>();
+        for (String name : names) {
+            FakeIndex index = cluster.indices.get(name);
+            if (index != null && index.open && index.allShardsStarted()) {
+                states.put(
+                        name,
+                        new WriteState(index.uuid, index.uuid + " " + index.operations, Optional.of(historyOf(index))));
+            }
+        }
+        return accepted(states);
+    }
+
+    static String historyOf(FakeIndex index) {
+        return index.uuid + index.settings.get(FakeIndex.HISTORY);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
+import dev.shardwright.migration.documents.order.LayoutRequest;
 import dev.shardwright.migration.documents.plan.CopyLedger;
 import dev.shardwright.migration.documents.plan.OrderProgress;
 import java.util.Optional;
@@ -36,6 +37,14 @@ record ControlIndex(TargetCluster target, String name) {
 
     void write(CopyOrder order) {
         target.require(api -> api.layoutApi().putDocument(name, CopyOrder.ID, Json.tree(order)));
+    }
+
+    boolean isAnswered(LayoutRequest request) {
+        return read(request.id(), LayoutRequest.class).isPresent();
+    }
+
+    void answer(LayoutRequest request) {
+        target.require(api -> api.layoutApi().putDocument(name, request.id(), Json.tree(request)));
     }
 
     OrderProgress progress(int order, int pods) {

@@ -3,7 +3,6 @@ package dev.shardwright.migration.documents;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
@@ -11,6 +10,7 @@ import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.order.CopyOrder;
+import dev.shardwright.migration.documents.order.LayoutRequest;
 import dev.shardwright.migration.documents.plan.CopyLedger;
 import dev.shardwright.migration.documents.plan.CopyRate;
 import dev.shardwright.migration.documents.plan.OrderProgress;
@@ -120,11 +120,48 @@ public final class DocumentCopy {
                 .toList();
     }
 
-    /** Whether an index of either side is not what the last order was given for. */
-    public boolean needsNewOrder() {
-        TargetView view = view();
+    /** An index of the source for which either side is not what the last order was given for; empty if there is none. */
+    public Optional<String> outdatedIndex() {
+        TargetView view = viewWithHistories();
         return wanted.of(wanted.selection()).stream()
-                .anyMatch(copy -> view.use(copy) != TargetIndexRule.Use.Continue || view.hasOldLayout(copy));
+                .filter(copy -> view.use(copy) != TargetIndexRule.Use.Continue || view.hasOldLayout(copy))
+                .map(WantedCopy::name)
+                .findFirst();
+    }
+
+    /** Changes nothing. While all is well, it reads no mappings. */
+    public LostCopies lostCopies() {
+        CopyLedger ledger = control.ledger();
+        return WriteStates.read(source, target, ledger).raiseDoubt(ledger)
+                ? LostCopies.of(wanted.of(wanted.selection()), viewWithHistories())
+                : LostCopies.NONE;
+    }
+
+    /** Gives copies the mappings that pods wait for. False if that needs a new order. */
+    public boolean answer(List<LayoutRequest> all) {
+        List<LayoutRequest> requests =
+                all.stream().filter(request -> !control.isAnswered(request)).toList();
+        if (requests.isEmpty()) {
+            return true;
+        }
+        Set<String> names = requests.stream().map(LayoutRequest::index).collect(Collectors.toSet());
+        List<WantedCopy> copies = wanted.of(wanted.selection()).stream()
+                .filter(copy -> names.contains(copy.name()))
+                .toList();
+        TargetView view = viewWithHistories();
+        if (copies.size() < names.size()
+                || copies.stream().anyMatch(copy -> view.use(copy) != TargetIndexRule.Use.Continue)
+                || !new CopyObstacles(target, wanted.vectors()).of(copies, view).isEmpty()) {
+            return false;
+        }
+        CopyUpdates updates = new CopyUpdates(target, control, view);
+        for (WantedCopy copy : copies) {
+            if (updates.isDue(copy) && !updates.update(copy)) {
+                return false;
+            }
+        }
+        requests.forEach(control::answer);
+        return true;
     }
 
     /** The indices for which the source refuses the request that blocks writes: all before 7.9, and those of data streams. */
@@ -145,33 +182,66 @@ public final class DocumentCopy {
         return control.order().map(CopyOrder::number).orElse(0);
     }
 
-    /** Prepares the target for what the source has now, and gives the order to copy it. */
-    public void order(int number, CopyOrder.Task task) {
+    /**
+     * Prepares the target for what the source has now, and gives the order to copy it.
+     *
+     * @param mayCopyAgain is asked before a copy is deleted or begun again
+     * @return false if that was denied, so that there is no order
+     */
+    public boolean order(int number, CopyOrder.Task task, Predicate<LostCopies> mayCopyAgain) {
         Selection selection = wanted.selection();
         CopyObstacles.tooMany(selection).ifPresent(why -> refuse(List.of(why)));
         List<WantedCopy> copies = wanted.of(selection);
-        TargetView view = view();
+        TargetView view = viewWithHistories();
         refuse(new CopyObstacles(target, wanted.vectors()).of(copies, view));
-        CopyLedger ledger = new TargetCopies(target, control, view, task != CopyOrder.Task.Finish).prepare(copies);
+        LostCopies lost = LostCopies.of(copies, view);
+        CopyUpdates updates = new CopyUpdates(target, control, view);
+        List<WantedCopy> due = copies.stream().filter(updates::isDue).toList();
+        for (WantedCopy copy : due) {
+            if (!updates.update(copy)) {
+                lost = lost.with(copy.target(), "its copy cannot get the new mappings or settings of the source");
+            }
+        }
+        if (!lost.isEmpty() && !mayCopyAgain.test(lost)) {
+            return false;
+        }
+        // One of the user's own is an obstacle, so the Migration has created each of these.
+        lost.causes().forEach((index, why) -> {
+            if (view.isCopy(index)) {
+                target.deleteIndex(index, why);
+            }
+        });
+        CopyLedger prepared =
+                new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view()).prepare(copies);
+        WriteStates states =
+                prepared.equals(view.ledger()) ? view.states() : WriteStates.read(source, target, prepared);
+        CopyLedger ledger = states.recordedIn(prepared, copies);
         if (task == CopyOrder.Task.Finish) {
-            Map<String, String> marks = new TreeMap<>();
-            copies.forEach(copy ->
-                    marks.put(copy.name(), source.require(api -> api.layoutApi().writeMark(copy.name()))));
-            control.write(ledger.withMarks(marks));
+            control.write(ledger.withMarks(states.marks(copies)));
+        } else if (!ledger.equals(prepared)) {
+            control.write(ledger);
         }
         boolean isLast = task == CopyOrder.Task.Finish || migration.getSpec().cutover() == null;
         List<CopyOrder.IndexCopy> indices = copies.stream()
                 .filter(copy -> isLast || copy.translation().tracksChanges())
-                .map(copy -> new CopyOrder.IndexCopy(
-                        copy.name(),
-                        copy.source().uuid(),
-                        copy.source().shards(),
-                        copy.translation().tracksChanges(),
-                        copy.target(),
-                        ledger.entry(copy.target()).orElseThrow().targetUuid()))
+                .map(copy -> indexCopy(copy, ledger))
                 .toList();
         control.write(new CopyOrder(
                 number, task, CopyRate.bytesPerSecond(migration.getSpec().maxBytesPerSec()), indices));
+        return true;
+    }
+
+    private static CopyOrder.IndexCopy indexCopy(WantedCopy copy, CopyLedger ledger) {
+        CopyLedger.Entry entry = ledger.entry(copy.target()).orElseThrow();
+        return new CopyOrder.IndexCopy(
+                copy.name(),
+                copy.source().uuid(),
+                copy.source().shards(),
+                copy.translation().tracksChanges(),
+                copy.target(),
+                entry.targetUuid(),
+                entry.own() ? copy.source().revision() : null,
+                ledger.historiesOf(entry));
     }
 
     private static void refuse(List<String> obstacles) {
@@ -261,10 +331,11 @@ public final class DocumentCopy {
         return control.ledger().marks();
     }
 
-    /** If the source refuses the request, the index may have changed. */
-    public boolean hasMark(String index, String mark) {
-        return source.ask(api -> api.layoutApi().writeMark(index)) instanceof Outcome.Accepted<String>(var now)
-                && now.equals(mark);
+    /** The marks that these indices have now. One that is missing may have changed. */
+    public Map<String, String> marksNow(Collection<String> indices) {
+        Map<String, String> marks = new TreeMap<>();
+        WriteStates.of(source, indices).forEach((index, state) -> marks.put(index, state.mark()));
+        return marks;
     }
 
     /** Ends spec.indexSettings. */
@@ -312,7 +383,14 @@ public final class DocumentCopy {
     }
 
     private TargetView view() {
-        return new TargetView(
-                target, indices -> indices.contains(control.name()) ? control.ledger() : CopyLedger.EMPTY);
+        return new TargetView(target, this::ledgerAmong, ledger -> WriteStates.UNKNOWN);
+    }
+
+    private TargetView viewWithHistories() {
+        return new TargetView(target, this::ledgerAmong, ledger -> WriteStates.read(source, target, ledger));
+    }
+
+    private CopyLedger ledgerAmong(Set<String> indices) {
+        return indices.contains(control.name()) ? control.ledger() : CopyLedger.EMPTY;
     }
 }

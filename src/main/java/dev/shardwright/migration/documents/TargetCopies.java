@@ -1,17 +1,13 @@
 package dev.shardwright.migration.documents;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
-import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
-import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.SwapApi;
 import dev.shardwright.base.workflow.WaitingException;
@@ -22,13 +18,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Gives the target an index for each selected one of the source, with its current mappings, settings and aliases. */
+/** Gives the target an index for each selected one of the source, and its current aliases. */
 final class TargetCopies {
     /** Above the templates of users, and below those with which a Restore reserves names. */
     private static final long PRIORITY = 8_000_000_000_000_000L;
@@ -36,41 +29,29 @@ final class TargetCopies {
     private final TargetCluster target;
     private final ControlIndex control;
     private final TargetView view;
-    private final boolean mayCopyAgain;
     private CopyLedger ledger;
 
-    /** @param mayCopyAgain false while writes are blocked, because a whole index takes long */
-    TargetCopies(TargetCluster target, ControlIndex control, TargetView view, boolean mayCopyAgain) {
-        this.mayCopyAgain = mayCopyAgain;
+    TargetCopies(TargetCluster target, ControlIndex control, TargetView view) {
         this.target = target;
         this.control = control;
         this.view = view;
         this.ledger = view.ledger();
     }
 
-    /** No copy may have an obstacle. Each step can be repeated: an index whose entry was not written yet is empty. */
+    /** No copy may have an obstacle, or have to be replaced. Each step can be repeated: an index whose entry was not written yet is empty. */
     CopyLedger prepare(List<WantedCopy> copies) {
         List<WantedCopy> missing = new ArrayList<>();
         for (WantedCopy copy : copies) {
             switch (view.use(copy)) {
                 case Create -> missing.add(copy);
-                case Replace ->
-                    missing.add(
-                            deleted(copy, "the source has deleted its index, and created another one of this name"));
                 case Adopt ->
                     remember(
                             copy,
                             view.uuid(copy.target()).orElseThrow(),
                             ledger.begun().contains(copy.target()),
                             Map.of());
-                case Continue -> {
-                    if (!update(copy)) {
-                        missing.add(deleted(
-                                copy,
-                                "it cannot get the new mappings or settings of the source, so it is copied again"));
-                    }
-                }
-                case Taken -> throw new IllegalStateException(copy.target() + " is taken");
+                case Continue -> {}
+                case Replace, Taken -> throw new IllegalStateException(copy.target() + " is taken");
             }
         }
         create(missing);
@@ -79,50 +60,6 @@ final class TargetCopies {
             control.write(ledger);
         }
         return ledger;
-    }
-
-    private WantedCopy deleted(WantedCopy copy, String why) {
-        if (!mayCopyAgain) {
-            throw new WaitingException(
-                    SnapshotReason.CannotCopy, "index " + copy.target() + " needs another round: " + why);
-        }
-        target.deleteIndex(copy.target(), why);
-        return copy;
-    }
-
-    /** False if the index cannot be changed so. The target has accepted the new layout as such. */
-    private boolean update(WantedCopy copy) {
-        CopyLedger.Entry entry = ledger.entry(copy.target()).orElseThrow();
-        if (!view.hasOldLayout(copy)) {
-            return true;
-        }
-        JsonNode stored =
-                target.require(api -> api.layoutApi().layout(copy.target())).settings();
-        Map<String, JsonNode> changed = new TreeMap<>();
-        // What the source no longer has, goes back to its default.
-        entry.settings().forEach(name -> changed.put(name, NullNode.instance));
-        copy.settings().properties().forEach(setting -> changed.put(setting.getKey(), setting.getValue()));
-        changed.entrySet()
-                .removeIf(setting -> copy.meanwhile().has(setting.getKey())
-                        || setting.getValue()
-                                .equals(Objects.requireNonNullElse(stored.get(setting.getKey()), NullNode.instance)));
-        if ((!changed.isEmpty() && isImpossible(api -> api.contentApi().putIndexSettings(copy.target(), changed)))
-                || isImpossible(api -> api.layoutApi()
-                        .putMapping(copy.target(), copy.translation().mappings()))) {
-            return false;
-        }
-        remember(copy, entry.targetUuid(), true, entry.aliases());
-        return true;
-    }
-
-    /** Only a refusal of the change itself counts. A full disk or a busy master is no reason to copy an index again. */
-    private boolean isImpossible(Function<DataApi, Reply<Outcome<Done>>> change) {
-        Outcome<Done> outcome = target.ask(change);
-        if (outcome instanceof Outcome.Refused<Done>(var why) && why.type().equals("illegal_argument_exception")) {
-            return true;
-        }
-        TargetCluster.accepted(outcome);
-        return false;
     }
 
     /** A template of the target would add its own mappings, aliases and pipelines. An empty one comes first for this moment. */

@@ -22,12 +22,15 @@ import java.util.stream.Collectors;
 final class TargetView {
     private final TargetCluster target;
     private final CopyLedger ledger;
+    private final WriteStates states;
     private final Map<String, IndexDetails> indices = new HashMap<>();
     private final List<AliasInfo> aliases;
     private final Set<String> streams;
     private final Map<String, TargetIndexRule.Use> uses = new HashMap<>();
 
-    TargetView(TargetCluster target, Function<Set<String>, CopyLedger> ledger) {
+    /** @param states gets the ledger. Without them, no history is known to have changed */
+    TargetView(
+            TargetCluster target, Function<Set<String>, CopyLedger> ledger, Function<CopyLedger, WriteStates> states) {
         this.target = target;
         IndexList all = target.require(DataApi::listIndices);
         all.readable().forEach(index -> indices.put(index.name(), index));
@@ -36,10 +39,35 @@ final class TargetView {
                 .map(DataStreamInfo::name)
                 .collect(Collectors.toSet());
         this.ledger = ledger.apply(indices.keySet());
+        this.states = states.apply(this.ledger);
     }
 
     CopyLedger ledger() {
         return ledger;
+    }
+
+    WriteStates states() {
+        return states;
+    }
+
+    boolean isClosed(String index) {
+        return indices.containsKey(index) && !indices.get(index).open();
+    }
+
+    /** Why the documents that were copied for an index are of no use; empty if they are, or if there are none. */
+    Optional<String> whyLost(WantedCopy copy) {
+        Optional<CopyLedger.Entry> entry = ledger.entry(copy.target());
+        if (entry.isEmpty() || use(copy) == TargetIndexRule.Use.Continue) {
+            return Optional.empty();
+        }
+        if (!isCopy(copy.target())) {
+            return Optional.of("the target no longer has its copy");
+        }
+        if (!entry.get().sourceUuid().equals(copy.source().uuid())) {
+            return Optional.of("the source has deleted its index, and created another one of this name");
+        }
+        return states.sideWithOtherHistory(ledger, copy.target())
+                .map(side -> "the " + side + " has restored it, or has replaced a lost shard of it");
     }
 
     Optional<String> uuid(String index) {
@@ -72,7 +100,12 @@ final class TargetView {
         String name = copy.target();
         return uses.computeIfAbsent(
                 name,
-                first -> TargetIndexRule.of(copy.source().uuid(), ledger.entry(name), uuid(name), () -> isEmpty(name)));
+                first -> TargetIndexRule.of(
+                        copy.source().uuid(),
+                        ledger.entry(name),
+                        uuid(name),
+                        states.sideWithOtherHistory(ledger, name).isEmpty(),
+                        () -> isEmpty(name)));
     }
 
     private boolean isEmpty(String index) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.migration.documents.plan.IndexTranslation;
@@ -48,13 +47,16 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
         IgnoredSettings ignored = IgnoredSettings.of(spec);
         ObjectNode meanwhile = meanwhile();
         List<WantedCopy> copies = new ArrayList<>();
-        streams.forEach((index, stream) -> {
-            IndexDefinition layout = source.require(api -> api.layoutApi().layout(index));
-            String name = stream.isPresent() ? WantedCopy.nameOfMember(renamed.ofMember(index)) : renamed.of(index);
-            IndexTranslation translation = IndexTranslation.of(layout, ignored::contains);
-            vectors.keepVectors(translation);
-            copies.add(new WantedCopy(layout, translation, name, stream, meanwhile));
-        });
+        source.require(api -> api.layoutApi().layouts(List.copyOf(streams.keySet())))
+                .forEach(layout -> {
+                    String index = layout.name();
+                    Optional<String> stream = streams.get(index);
+                    String name =
+                            stream.isPresent() ? WantedCopy.nameOfMember(renamed.ofMember(index)) : renamed.of(index);
+                    IndexTranslation translation = IndexTranslation.of(layout, ignored::contains);
+                    vectors.keepVectors(translation);
+                    copies.add(new WantedCopy(layout, translation, name, stream, meanwhile));
+                });
         return copies;
     }
 

@@ -91,6 +91,24 @@ public final class MigrationStatusFactory {
                 : at(copied, Phase.Waiting);
     }
 
+    /** The first copy goes on, because an index is copied again. This is written before its copy is deleted. */
+    public MigrationStatus copyingFromStart(String why) {
+        return at(notCopied(why), Phase.Copying, SnapshotReason.Copying, why);
+    }
+
+    /** The Migration waits, and the first copy is no longer complete. */
+    public MigrationStatus waitingToCopyAgain(String why, Reason reason, String message) {
+        return conditions(notCopied(why).waitingFor(message), UNKNOWN, reason, message, reason);
+    }
+
+    private MigrationStatusBuilder notCopied(String why) {
+        return next().conditions(List.of(condition(COPIED, UNKNOWN, SnapshotReason.NotYet, why)));
+    }
+
+    public static boolean isCopied(Migration migration) {
+        return Conditions.isTrue(migration, COPIED);
+    }
+
     /** The next phase, which changes nothing else in the status. */
     public MigrationStatus at(Phase phase) {
         return at(next(), phase);

@@ -170,7 +170,10 @@ final class DocumentAnswers {
             Effect effect =
                     switch (status) {
                         case 409 -> Effect.CONFLICT;
-                        case 400 -> Effect.REFUSED;
+                        case 400 ->
+                            error.path("type").asText().equals("index_closed_exception")
+                                    ? Effect.LATER
+                                    : Effect.REFUSED;
                         default -> Effect.LATER;
                     };
             return new WriteResult(effect, effect == Effect.CONFLICT ? "" : words(error));

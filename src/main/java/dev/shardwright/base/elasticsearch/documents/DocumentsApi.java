@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.documents;
 
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,9 @@ public interface DocumentsApi {
      *
      * @param global all copies of the shard have the operations up to this one, so no failover takes them back
      * @param highest that of the last operation; -1 if there was none
+     * @param history the UUID of the history to which these numbers belong; empty if the server does not show it
      */
-    record Checkpoints(long global, long highest) {}
+    record Checkpoints(long global, long highest, String history) {}
 
     /** Sequence numbers, including both ends. */
     record SeqRange(long from, long to) {}
@@ -33,6 +35,9 @@ public interface DocumentsApi {
     record KeyPage(String scrollId, long total, List<DocumentKey> keys) {}
 
     String uuid(String index);
+
+    /** See {@link IndexDefinition#revision}. */
+    String revision(String index);
 
     /** Has one element for each shard. */
     List<Checkpoints> checkpoints(String index);

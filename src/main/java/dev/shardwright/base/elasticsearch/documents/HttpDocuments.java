@@ -13,6 +13,7 @@ import dev.shardwright.base.elasticsearch.http.ClusterClient;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.Json;
 import java.io.IOException;
@@ -82,8 +83,17 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     }
 
     @Override
+    public String revision(String index) {
+        return ask("GET", "/" + UrlText.of(index) + "?flat_settings=true", null, body -> {
+            JsonNode layout = tree(body).path(index);
+            return IndexDefinition.revisionOf(layout.path("mappings"), layout.path("settings"));
+        });
+    }
+
+    @Override
     public List<Checkpoints> checkpoints(String index) {
-        String request = "_stats/docs?level=shards&filter_path=indices.*.shards.*.routing,indices.*.shards.*.seq_no";
+        String request = "_stats/docs?level=shards&filter_path=indices.*.shards.*.routing,indices.*.shards.*.seq_no,"
+                + "indices.*.shards.*.commit.user_data.history_uuid";
         return ask("GET", path(index, request), null, body -> {
             JsonNode shards = tree(body).path("indices").path(index).path("shards");
             require(!shards.isEmpty(), "no shard of index " + index + " has answered");
@@ -104,7 +114,10 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
                             .contains(copy.path("routing").path("state").asText())
                     && global.isIntegralNumber()
                     && highest.isIntegralNumber()) {
-                return new Checkpoints(global.longValue(), highest.longValue());
+                return new Checkpoints(
+                        global.longValue(),
+                        highest.longValue(),
+                        copy.at("/commit/user_data/history_uuid").asText());
             }
         }
         throw new DocumentsException(Cause.OTHER, "The primary of " + shard + " is not started.");

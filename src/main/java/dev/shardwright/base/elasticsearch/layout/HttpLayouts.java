@@ -11,9 +11,12 @@ import dev.shardwright.base.elasticsearch.answer.Requests;
 import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -27,26 +30,43 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     /** The server refuses a template if another one has the same priority and matches the same name. */
     private static final long RARE_PRIORITY = 918_273_645;
 
+    /** The mappings of one index can have a megabyte, and an answer is held in memory. */
+    private static final int LAYOUTS_AT_ONCE = 25;
+
     @Override
     public Reply<Outcome<IndexDefinition>> layout(String index) {
+        return Outcome.map(layouts(List.of(index)), List::getFirst);
+    }
+
+    @Override
+    public Reply<Outcome<List<IndexDefinition>>> layouts(List<String> indices) {
         return Requests.untilRefusal(requests -> {
-            IndexDefinition layout = requests.accepted(client.askRefusable(
-                    Kind.TABLE,
-                    Request.getMap(path(index) + "?flat_settings=true", LayoutJson.Index.class, all -> LayoutJson.only(
-                                    index, all)
-                            .layout(index)),
-                    index));
-            // Version 7 shows an index of 6 without its type.
-            if (!layout.createdBefore(7) || !requests.answer(hasTypes.get())) {
-                return layout;
+            List<IndexDefinition> layouts = new ArrayList<>();
+            for (int from = 0; from < indices.size(); from += LAYOUTS_AT_ONCE) {
+                layouts.addAll(requests.accepted(client.askInParts(
+                        indices.subList(from, Math.min(indices.size(), from + LAYOUTS_AT_ONCE)), part -> Request.getMap(
+                                        path(part) + "?flat_settings=true",
+                                        LayoutJson.Index.class,
+                                        all -> LayoutJson.layouts(part, all))
+                                .as(Kind.TABLE))));
             }
+            // Version 7 shows an index of 6 without its type.
+            if (layouts.stream().anyMatch(layout -> layout.createdBefore(7)) && requests.answer(hasTypes.get())) {
+                layouts.replaceAll(layout -> requests.accepted(withTypes(layout)));
+            }
+            return layouts;
+        });
+    }
+
+    private Reply<Outcome<IndexDefinition>> withTypes(IndexDefinition layout) {
+        return Requests.untilRefusal(requests -> {
             List<String> types = ModernMappings.typesOf(layout.mappings());
             if (types.size() > 1) {
-                Map<String, Long> documents = requests.accepted(documentsByType(index));
+                Map<String, Long> documents = requests.accepted(documentsByType(layout.name()));
                 types = types.stream().filter(documents::containsKey).toList();
             }
             return new IndexDefinition(
-                    index,
+                    layout.name(),
                     layout.uuid(),
                     layout.shards(),
                     layout.mappings(),
@@ -117,22 +137,27 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
 
     /** The statistics of early versions have no UUID. It is read last, so that a new index cannot pass for the old one. */
     @Override
-    public Reply<Outcome<String>> writeMark(String index) {
-        String statistics = path(index) + "/_stats/indexing?level=shards&filter_path=indices.*.shards.*.routing,"
-                + "indices.*.shards.*.seq_no.max_seq_no,indices.*.shards.*.indexing.*_total";
-        String settings = path(index) + "/_settings/index.uuid,index.number_of_shards";
-        return Outcome.then(
-                client.askRefusable(
+    public Reply<Outcome<Map<String, WriteState>>> writeStates(List<String> indices) {
+        String statistics =
+                "/_stats/indexing?level=shards&ignore_unavailable=true&filter_path=indices.*.shards.*.routing,"
+                        + "indices.*.shards.*.seq_no.max_seq_no,indices.*.shards.*.indexing.*_total,"
+                        + "indices.*.shards.*.commit.user_data.history_uuid";
+        String settings = "/_settings/index.uuid,index.number_of_shards?ignore_unavailable=true";
+        return Requests.untilRefusal(requests -> {
+            Map<String, WriteState> states = new TreeMap<>();
+            for (List<String> part : ExactNameClient.parts(indices)) {
+                String[] names = part.toArray(String[]::new);
+                LayoutJson.Writes writes = requests.accepted(client.askRefusable(
+                        Kind.SLOW, Request.get(path(part) + statistics, LayoutJson.Writes.class, all -> all), names));
+                states.putAll(requests.accepted(client.askRefusable(
                         Kind.SLOW,
-                        Request.get(statistics, LayoutJson.Writes.class, all -> LayoutJson.only(index, all.indices())),
-                        index),
-                writes -> client.askRefusable(
-                        Kind.SLOW,
-                        Request.getMap(
-                                settings,
-                                LayoutJson.Settings.class,
-                                all -> writes.mark(LayoutJson.only(index, all).settings())),
-                        index));
+                        Request.getMap(path(part) + settings, LayoutJson.Settings.class, writes::states),
+                        names)));
+            }
+            // The name of an alias gives other indices.
+            states.keySet().retainAll(Set.copyOf(indices));
+            return states;
+        });
     }
 
     @Override
@@ -175,5 +200,9 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
 
     private static String path(String name) {
         return "/" + ExactNameClient.encoded(name);
+    }
+
+    private static String path(List<String> names) {
+        return "/" + ExactNameClient.encoded(names);
     }
 }

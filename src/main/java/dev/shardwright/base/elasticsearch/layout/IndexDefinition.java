@@ -1,6 +1,8 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.kubernetes.Digest;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,5 +31,15 @@ public record IndexDefinition(
     /** Whether an earlier major version of Elasticsearch has created it. The numbers of OpenSearch are above all of these. */
     public boolean createdBefore(int major) {
         return settings.path("index.version.created").asLong(Long.MAX_VALUE) < major * 1_000_000L;
+    }
+
+    /** Differs after any change of the mappings or settings. */
+    public String revision() {
+        return revisionOf(mappings, settings);
+    }
+
+    /** @param settings flat */
+    public static String revisionOf(JsonNode mappings, JsonNode settings) {
+        return Digest.ofText(mappings + "\n" + settings);
     }
 }

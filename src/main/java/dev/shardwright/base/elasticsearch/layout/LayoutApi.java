@@ -14,6 +14,9 @@ public interface LayoutApi {
     /** Needs the index privilege view_index_metadata, and read if the index has several types. */
     Reply<Outcome<IndexDefinition>> layout(String index);
 
+    /** The same for many indices, in their order, with few requests. */
+    Reply<Outcome<List<IndexDefinition>>> layouts(List<String> indices);
+
     /**
      * Lets the server judge the body for {@link #createIndex}, and changes nothing. It simulates a template, so it needs the
      * cluster privilege manage_index_templates.
@@ -38,14 +41,11 @@ public interface LayoutApi {
     /** For 5.x and 6.x. Types without documents are left out. */
     Reply<Outcome<Map<String, Long>>> documentsByType(String index);
 
-    /**
-     * A short text that differs after a document was written or deleted, or the index was created again. 5.x has only
-     * counters in memory. There, it also differs after a shard has moved, and can miss writes before a restart of a node.
-     */
-    Reply<Outcome<String>> writeMark(String index);
+    /** By index. One that is missing or closed is left out, and so is one with a primary shard that is not started. */
+    Reply<Outcome<Map<String, WriteState>>> writeStates(List<String> indices);
 
     /**
-     * The write block of versions before 7.9. It does not wait for writes that have begun, so {@link #writeMark} can still
+     * The write block of versions before 7.9. It does not wait for writes that have begun, so {@link #writeStates} can still
      * change.
      */
     Reply<Outcome<Done>> blockWritesBySetting(String index);

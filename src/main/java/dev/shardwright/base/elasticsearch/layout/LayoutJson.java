@@ -13,9 +13,11 @@ import dev.shardwright.base.elasticsearch.answer.StrictJson;
 import dev.shardwright.base.elasticsearch.cluster.ClusterJson;
 import dev.shardwright.base.kubernetes.Digest;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The answers for {@link LayoutApi}: the fields that are used, and their meaning. */
@@ -23,9 +25,9 @@ final class LayoutJson {
     private LayoutJson() {}
 
     /** If the name is that of an alias or a data stream, the answer has other keys. */
-    static <T> T only(String index, Map<String, T> all) {
-        require(all.size() == 1 && all.containsKey(index), "it does not describe exactly this index");
-        return all.get(index);
+    static List<IndexDefinition> layouts(List<String> names, Map<String, Index> all) {
+        require(all.keySet().equals(Set.copyOf(names)), "it does not describe exactly these indices");
+        return names.stream().map(name -> all.get(name).layout(name)).toList();
     }
 
     record Index(ObjectNode mappings, ObjectNode settings, ObjectNode aliases) {
@@ -86,21 +88,56 @@ final class LayoutJson {
         }
     }
 
-    record Writes(Map<String, Shards> indices) {}
-
-    record Shards(Map<String, List<Copy>> shards) {
-        String mark(FlatSettings settings) {
-            Map<String, String> primaries = new TreeMap<>();
-            shards.forEach((shard, copies) -> copies.stream()
-                    .filter(copy -> copy.routing.primary)
-                    .forEach(copy -> primaries.put(shard, copy.writes())));
-            require(primaries.size() == settings.number("index.number_of_shards"), "not every primary shard answered");
-            return Digest.shortOf(List.of(settings.text("index.uuid"), primaries));
+    record Writes(Optional<Map<String, Shards>> indices) {
+        Map<String, WriteState> states(Map<String, Settings> settings) {
+            Map<String, WriteState> states = new TreeMap<>();
+            indices.orElse(Map.of()).forEach((index, shards) -> {
+                if (settings.containsKey(index)) {
+                    shards.state(settings.get(index).settings()).ifPresent(state -> states.put(index, state));
+                }
+            });
+            return states;
         }
     }
 
-    record Copy(Routing routing, Optional<SequenceNumber> seqNo, Counters indexing) {
-        record Routing(boolean primary, String node) {}
+    record Shards(Map<String, List<Copy>> shards) {
+        Optional<WriteState> state(FlatSettings settings) {
+            List<Copy> primaries = new ArrayList<>();
+            Map<String, String> writes = new TreeMap<>();
+            for (int shard = 0; shard < settings.number("index.number_of_shards"); shard++) {
+                Optional<Copy> primary = shards.getOrDefault(String.valueOf(shard), List.of()).stream()
+                        .filter(copy -> copy.routing.isStartedPrimary())
+                        .findFirst();
+                if (primary.isEmpty()) {
+                    return Optional.empty();
+                }
+                primaries.add(primary.get());
+                writes.put(String.valueOf(shard), primary.get().writes());
+            }
+            String uuid = settings.text("index.uuid");
+            // A shard that is being closed shows neither its sequence numbers nor its history.
+            Optional<String> history = primaries.stream().allMatch(copy -> copy.seqNo.isPresent())
+                    ? Optional.of(WriteState.historyOf(
+                            primaries.stream().map(Copy::history).toList()))
+                    : Optional.empty();
+            return Optional.of(new WriteState(uuid, Digest.shortOf(List.of(uuid, writes)), history));
+        }
+    }
+
+    record Copy(Routing routing, Optional<SequenceNumber> seqNo, Optional<Commit> commit, Counters indexing) {
+        record Routing(boolean primary, String state, String node) {
+            boolean isStartedPrimary() {
+                return primary && (state.equals("STARTED") || state.equals("RELOCATING"));
+            }
+        }
+
+        record Commit(UserData userData) {}
+
+        record UserData(String historyUuid) {}
+
+        String history() {
+            return commit.map(last -> last.userData.historyUuid).orElse("");
+        }
 
         record SequenceNumber(BigInteger maxSeqNo) {}
 

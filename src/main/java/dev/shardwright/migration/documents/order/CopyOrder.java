@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.order;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The work that the operator asks of the Job. The pods wait for the next order, so that no pod must start while writes are
@@ -40,8 +41,28 @@ public record CopyOrder(int number, Task task, Long maxBytesPerSec, List<IndexCo
      * either side starts anew.
      *
      * @param tracksChanges whether the source finds changed documents by their sequence numbers
+     * @param revision that of the source's mappings and settings which the copy has. If the source has another one, a pod
+     *     makes a {@link LayoutRequest}. Null if the copy keeps its own
+     * @param histories those to which the progress belongs
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record IndexCopy(
-            String source, String sourceUuid, int shards, boolean tracksChanges, String target, String targetUuid) {}
+            String source,
+            String sourceUuid,
+            int shards,
+            boolean tracksChanges,
+            String target,
+            String targetUuid,
+            String revision,
+            Histories histories) {
+        public IndexCopy {
+            histories = Objects.requireNonNullElse(histories, Histories.UNKNOWN);
+        }
+
+        /** A copy that keeps its own mappings, and whose histories are not checked. */
+        public IndexCopy(
+                String source, String sourceUuid, int shards, boolean tracksChanges, String target, String targetUuid) {
+            this(source, sourceUuid, shards, tracksChanges, target, targetUuid, null, Histories.UNKNOWN);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.order;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 
 /**
  * How far one pod is with its share of an order. The counts of all pods add up.
@@ -11,10 +12,27 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param deleted documents that it has deleted on the target for this order
  * @param compared documents that it has found equal for this order
  * @param problem what is wrong, with the index and the document; null if nothing is
+ * @param requests those whose answers the pod waits for
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record CopyReport(int order, State state, long copied, long deleted, long compared, String problem) {
+public record CopyReport(
+        int order,
+        State state,
+        long copied,
+        long deleted,
+        long compared,
+        String problem,
+        List<LayoutRequest> requests) {
+    public CopyReport {
+        requests = requests == null ? List.of() : List.copyOf(requests);
+    }
+
+    /** The report of a pod that begins an order. */
+    public static CopyReport first(int order) {
+        return new CopyReport(order, State.Working, 0, 0, 0, null, List.of());
+    }
+
     /** The ID of the document of a pod in the control index. */
     public static String id(int pod) {
         return "report-" + pod;

@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.plan;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.migration.documents.order.Histories;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -15,16 +16,19 @@ import java.util.TreeSet;
  * @param copies by the name on the target. Those whose index the source no longer has stay
  * @param begun the names of the indices that the Migration was about to create. An empty one of these is its own
  * @param marks by the name on the source: the write marks from before the last order Finish
+ * @param histories by the UUID of the copy: those from before its first order
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record CopyLedger(Map<String, Entry> copies, Set<String> begun, Map<String, String> marks) {
+public record CopyLedger(
+        Map<String, Entry> copies, Set<String> begun, Map<String, String> marks, Map<String, Histories> histories) {
     public static final String ID = "ledger";
-    public static final CopyLedger EMPTY = new CopyLedger(Map.of(), Set.of(), Map.of());
+    public static final CopyLedger EMPTY = new CopyLedger(Map.of(), Set.of(), Map.of(), Map.of());
 
     public CopyLedger {
         copies = new TreeMap<>(copies);
         begun = new TreeSet<>(begun);
         marks = new TreeMap<>(marks);
+        histories = histories == null ? new TreeMap<>() : new TreeMap<>(histories);
     }
 
     /**
@@ -44,6 +48,10 @@ public record CopyLedger(Map<String, Entry> copies, Set<String> begun, Map<Strin
             String layout,
             Set<String> settings,
             Map<String, ObjectNode> aliases) {
+        public Entry withLayout(String digest, Set<String> names) {
+            return new Entry(source, sourceUuid, targetUuid, own, digest, names, aliases);
+        }
+
         public Entry withAliases(Map<String, ObjectNode> next) {
             return new Entry(source, sourceUuid, targetUuid, own, layout, settings, next);
         }
@@ -58,14 +66,22 @@ public record CopyLedger(Map<String, Entry> copies, Set<String> begun, Map<Strin
         next.put(target, entry);
         Set<String> others = new TreeSet<>(begun);
         others.remove(target);
-        return new CopyLedger(next, others, marks);
+        return new CopyLedger(next, others, marks, histories);
     }
 
     public CopyLedger withBegun(Collection<String> targets) {
-        return new CopyLedger(copies, Set.copyOf(targets), marks);
+        return new CopyLedger(copies, Set.copyOf(targets), marks, histories);
     }
 
     public CopyLedger withMarks(Map<String, String> next) {
-        return new CopyLedger(copies, begun, next);
+        return new CopyLedger(copies, begun, next, histories);
+    }
+
+    public Histories historiesOf(Entry entry) {
+        return histories.getOrDefault(entry.targetUuid(), Histories.UNKNOWN);
+    }
+
+    public CopyLedger withHistories(Map<String, Histories> next) {
+        return new CopyLedger(copies, begun, marks, next);
     }
 }

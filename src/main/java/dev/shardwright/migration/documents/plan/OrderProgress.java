@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.plan;
 
 import dev.shardwright.base.kubernetes.Plural;
 import dev.shardwright.migration.documents.order.CopyReport;
+import dev.shardwright.migration.documents.order.LayoutRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -34,6 +35,10 @@ public record OrderProgress(int pods, List<CopyReport> reports) {
         return BY_WEIGHT.stream()
                 .flatMap(state -> reports.stream().filter(report -> report.state() == state))
                 .findFirst();
+    }
+
+    public List<LayoutRequest> requests() {
+        return reports.stream().flatMap(report -> report.requests().stream()).toList();
     }
 
     public String text() {

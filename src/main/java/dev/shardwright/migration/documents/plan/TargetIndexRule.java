@@ -12,7 +12,7 @@ public final class TargetIndexRule {
         /** It has no documents, so nothing can be overwritten. It keeps its own mappings. */
         Adopt,
         Continue,
-        /** It has only copies of an earlier index of this name, which the source has deleted. */
+        /** It has only copies of an earlier index of this name, or one of the two has another history now. */
         Replace,
         /** It has documents that the Migration may not overwrite or delete. */
         Taken
@@ -21,15 +21,20 @@ public final class TargetIndexRule {
     /**
      * @param known what the ledger has for this name
      * @param targetUuid that of the index with this name; empty if there is none
+     * @param hasSameHistories false only if one of the two indices is known to have another history than in the ledger
      * @param isEmpty asked only if the answer is needed
      */
     public static Use of(
-            String sourceUuid, Optional<CopyLedger.Entry> known, Optional<String> targetUuid, BooleanSupplier isEmpty) {
+            String sourceUuid,
+            Optional<CopyLedger.Entry> known,
+            Optional<String> targetUuid,
+            boolean hasSameHistories,
+            BooleanSupplier isEmpty) {
         if (targetUuid.isEmpty()) {
             return Use.Create;
         }
         if (known.isPresent() && known.get().targetUuid().equals(targetUuid.get())) {
-            if (known.get().sourceUuid().equals(sourceUuid)) {
+            if (known.get().sourceUuid().equals(sourceUuid) && hasSameHistories) {
                 return Use.Continue;
             }
             return known.get().own() ? Use.Replace : Use.Taken;

@@ -25,7 +25,7 @@ public final class CopyPod implements Runnable {
     private final Consumer<String> log;
 
     /** What keeps the pod from reading its order cannot be reported, so it goes to the log. */
-    private final Tally ofPolls = new Tally(new CopyReport(0, State.Working, 0, 0, 0, null));
+    private final Tally ofPolls = new Tally(CopyReport.first(0));
 
     private final ControlDocuments control;
     private Thread worker;
@@ -95,7 +95,10 @@ public final class CopyPod implements Runnable {
             begin(order.get());
         }
         CopyReport report = tally.report();
-        boolean hasNews = reported == null || reported.order() != report.order() || reported.state() != report.state();
+        boolean hasNews = reported == null
+                || reported.order() != report.order()
+                || reported.state() != report.state()
+                || !reported.requests().equals(report.requests());
         if (hasNews || (withCounts && !report.equals(reported))) {
             control.write(CopyReport.id(share.pod()), report);
             reported = report;
@@ -108,7 +111,7 @@ public final class CopyPod implements Runnable {
         stopWorker();
         Tally fresh = new Tally(control.read(CopyReport.id(share.pod()), CopyReport.class)
                 .filter(report -> report.order() == order.number())
-                .orElse(new CopyReport(order.number(), State.Working, 0, 0, 0, null)));
+                .orElse(CopyReport.first(order.number())));
         tally = fresh;
         PatientCluster to = new PatientCluster("target", target, fresh, pauses);
         CopyContext context = new CopyContext(

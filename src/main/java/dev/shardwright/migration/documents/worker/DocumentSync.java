@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * Makes single documents of the target equal to those of the source. It reads the target first, then the source, and writes
  * only if the target has not changed since. So an older state never replaces a newer one, whichever pod is late.
  */
-record DocumentSync(IndexSide source, IndexSide target, PageSize pages, Tally tally) {
+record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSize pages, Tally tally) {
     /**
      * What may be changed.
      *
@@ -33,6 +33,11 @@ record DocumentSync(IndexSide source, IndexSide target, PageSize pages, Tally ta
 
         static Scope copies(long upTo) {
             return new Scope(upTo, false, false);
+        }
+
+        /** Whether the source had this document when the limit was read, and so before its mappings were checked. */
+        boolean hasSeen(StoredDocument original) {
+            return copiesUpTo != Long.MAX_VALUE && original.seqNo() != StoredDocument.UNKNOWN;
         }
     }
 
@@ -103,6 +108,9 @@ record DocumentSync(IndexSide source, IndexSide target, PageSize pages, Tally ta
         if (removes) {
             // An index that was created again lacks all documents, and the target may have their last copy.
             source.requireSameIndex();
+        }
+        if (!written.stream().allMatch(scope::hasSeen)) {
+            gate.pass();
         }
         List<DocumentKey> conflicts = write(writes);
         if (scope.verifies()) {

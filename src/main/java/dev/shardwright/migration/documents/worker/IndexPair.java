@@ -31,6 +31,7 @@ final class IndexPair {
     private final IndexCopy index;
     private final IndexSide source;
     private final IndexSide target;
+    private final LayoutGate gate;
     private final DocumentSync sync;
     private final String prefix;
     private final int pod;
@@ -38,9 +39,22 @@ final class IndexPair {
     IndexPair(IndexCopy index, CopyContext context) {
         this.context = context;
         this.index = index;
-        source = new IndexSide(context.source(), index.source(), index.sourceUuid(), index.shards(), context.pauses());
-        target = new IndexSide(context.target(), index.target(), index.targetUuid(), 0, context.pauses());
-        sync = new DocumentSync(source, target, new PageSize(context.workers(), context.rate()), context.tally());
+        source = new IndexSide(
+                context.source(),
+                index.source(),
+                index.sourceUuid(),
+                index.histories().source(),
+                index.shards(),
+                context.pauses());
+        target = new IndexSide(
+                context.target(),
+                index.target(),
+                index.targetUuid(),
+                index.histories().target(),
+                0,
+                context.pauses());
+        gate = new LayoutGate(context, source, index.revision());
+        sync = new DocumentSync(source, target, gate, new PageSize(context.workers(), context.rate()), context.tally());
         prefix = index.sourceUuid() + "-" + index.targetUuid();
         pod = context.share().pod();
     }
@@ -65,6 +79,7 @@ final class IndexPair {
             return;
         }
         source.settle(last);
+        gate.pass();
         for (int shard : shards()) {
             Followed old = before.get(shard);
             if (last.get(shard) < old.copiedUpTo()) {
@@ -75,11 +90,11 @@ final class IndexPair {
                                 + " already copied, for example by a restore.");
             }
             if (last.get(shard) > old.copiedUpTo()) {
-                sourceShard(shard)
-                        .copy(
-                                old.copiedUpTo(),
-                                last.get(shard),
-                                upTo -> store(shard, new Followed(upTo, old.deletedUpTo(), old.complete())));
+                sourceShard(shard).copy(old.copiedUpTo(), last.get(shard), upTo -> {
+                    // A shard can take days, and all of that is lost if it was restored meanwhile.
+                    source.requireSameHistory();
+                    store(shard, new Followed(upTo, old.deletedUpTo(), old.complete()));
+                });
             }
         }
     }

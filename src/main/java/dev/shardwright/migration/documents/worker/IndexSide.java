@@ -5,7 +5,9 @@ import dev.shardwright.base.elasticsearch.documents.DocumentsApi.Checkpoints;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.base.elasticsearch.layout.WriteState;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.order.Histories;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +17,10 @@ import java.util.stream.IntStream;
 /**
  * An index of the source or of the target.
  *
+ * @param history see {@link Histories}; null if the order does not say it
  * @param shards how many shards it has; 0 if the order does not say it
  */
-record IndexSide(PatientCluster cluster, String name, String uuid, int shards, Pauses pauses) {
+record IndexSide(PatientCluster cluster, String name, String uuid, String history, int shards, Pauses pauses) {
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** With asynchronous translogs, the global checkpoint follows after five seconds. */
@@ -32,6 +35,17 @@ record IndexSide(PatientCluster cluster, String name, String uuid, int shards, P
     }
 
     void requireSameIndex() {
+        requireSameUuid();
+        requireSameHistory();
+    }
+
+    void requireSameHistory() {
+        if (history != null) {
+            lastOperations();
+        }
+    }
+
+    private void requireSameUuid() {
         if (!ask(api -> api.uuid(name)).equals(uuid)) {
             throw new CopyProblem(
                     State.Outdated, "Index " + name + " of the " + cluster.side() + " was deleted and created again.");
@@ -67,8 +81,14 @@ record IndexSide(PatientCluster cluster, String name, String uuid, int shards, P
     private List<Checkpoints> checkpoints(DocumentsApi api) {
         List<Checkpoints> all = api.checkpoints(name);
         if (all.size() < shards) {
-            requireSameIndex();
+            requireSameUuid();
             throw new DocumentsException(DocumentsException.Cause.OTHER, "Not all of its shards have answered.");
+        }
+        if (Histories.differ(
+                history,
+                WriteState.historyOf(all.stream().map(Checkpoints::history).toList()))) {
+            throw new CopyProblem(
+                    State.Outdated, cluster.about(name, "it has another history, for example after a restore."));
         }
         return all;
     }

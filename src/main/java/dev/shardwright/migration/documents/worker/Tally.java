@@ -2,13 +2,17 @@ package dev.shardwright.migration.documents.worker;
 
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.order.LayoutRequest;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What a pod has done for an order, and what keeps it from doing more. */
 final class Tally {
     private final int order;
     private final Map<Thread, String> waiting = new LinkedHashMap<>();
+    private final List<LayoutRequest> requests = new ArrayList<>();
     private long copied;
     private long deleted;
     private long compared;
@@ -44,6 +48,14 @@ final class Tally {
         waiting.remove(Thread.currentThread());
     }
 
+    synchronized void asks(LayoutRequest request) {
+        requests.add(request);
+    }
+
+    synchronized void asksNoLonger(LayoutRequest request) {
+        requests.remove(request);
+    }
+
     synchronized void failed(CopyProblem latest) {
         problem = latest;
     }
@@ -70,6 +82,6 @@ final class Tally {
     }
 
     private CopyReport report(State state, String text) {
-        return new CopyReport(order, state, copied, deleted, compared, text);
+        return new CopyReport(order, state, copied, deleted, compared, text, requests);
     }
 }

@@ -142,11 +142,11 @@ class DocumentRequestsTest {
     @Test
     void checkpointsAreThoseOfThePrimaryThatHasStarted() {
         String copy = "{\"routing\":{\"primary\":%s,\"state\":\"%s\"},"
-                + "\"seq_no\":{\"global_checkpoint\":%d,\"max_seq_no\":9}}";
+                + "\"commit\":{\"user_data\":{\"history_uuid\":\"h\"}},\"seq_no\":{\"global_checkpoint\":%d,\"max_seq_no\":9}}";
         String others = copy.formatted(false, "STARTED", 1) + "," + copy.formatted(true, "INITIALIZING", -2);
         String stats = "{\"indices\":{\"i\":{\"shards\":{\"0\":[%s]}}}}";
         server.answers(200, stats.formatted(others + "," + copy.formatted(true, "RELOCATING", 8)));
-        assertThat(api.checkpoints("i")).containsExactly(new Checkpoints(8, 9));
+        assertThat(api.checkpoints("i")).containsExactly(new Checkpoints(8, 9, "h"));
         server.answers(200, stats.formatted(others));
         assertThat(failure(() -> api.checkpoints("i"))).hasMessageContaining("is not started");
     }

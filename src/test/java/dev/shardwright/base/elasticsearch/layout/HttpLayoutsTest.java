@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.OneDataServerTest;
 import dev.shardwright.base.elasticsearch.TestServer;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
-import dev.shardwright.base.elasticsearch.answer.Outcome;
-import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.kubernetes.Json;
 import java.util.List;
 import java.util.Map;
@@ -59,19 +57,30 @@ class HttpLayoutsTest extends OneDataServerTest {
 
     @Test
     void theMarkFollowsSequenceNumbersWhereverTheShardIs() {
-        String mark = acceptedValue(mark("u", 1, copy("n1", 4, 0, 9)));
+        String mark = mark("u", copy("n1", 4, 0, 9));
 
-        assertThat(acceptedValue(mark("u", 1, copy("n2", 0, 0, 9)))).isEqualTo(mark);
-        assertThat(acceptedValue(mark("u", 1, copy("n1", 4, 0, 10)))).isNotEqualTo(mark);
-        assertThat(acceptedValue(mark("again", 1, copy("n1", 4, 0, 9)))).isNotEqualTo(mark);
-        assertThat(failure(mark("u", 2, copy("n1", 4, 0, 9))).message()).contains("not every primary shard answered");
+        assertThat(mark("u", copy("n2", 0, 0, 9))).isEqualTo(mark);
+        assertThat(mark("u", copy("n1", 4, 0, 10))).isNotEqualTo(mark);
+        assertThat(mark("again", copy("n1", 4, 0, 9))).isNotEqualTo(mark);
+    }
+
+    @Test
+    void theHistoryIsThatOfThePrimaryShardsIfAllAreStarted() {
+        String copy = copy("n1", 4, 0, 9);
+
+        assertThat(states("u", 1, copy).get("a").history()).contains(WriteState.historyOf(List.of("first")));
+        assertThat(states("u", 1, copy("n1", 4, 0, null)).get("a").history()).isEmpty();
+        assertThat(states("u", 1, copy.replace("STARTED", "INITIALIZING"))).isEmpty();
+        assertThat(states("u", 2, copy)).isEmpty();
+        server.answers(200, "{}");
+        assertThat(acceptedValue(api.layoutApi().writeStates(List.of("a")))).isEmpty();
     }
 
     @Test
     void withoutSequenceNumbersTheMarkFollowsCounters() {
         assertThat(List.of(
                         copy("n1", 4, 0, null), copy("n1", 5, 0, null), copy("n1", 4, 1, null), copy("n2", 4, 0, null)))
-                .extracting(copy -> acceptedValue(mark("u", 1, copy)))
+                .extracting(copy -> mark("u", copy))
                 .doesNotHaveDuplicates();
     }
 
@@ -104,24 +113,31 @@ class HttpLayoutsTest extends OneDataServerTest {
                 .isEqualTo(FailureKind.UNEXPECTED);
     }
 
-    private Reply<Outcome<String>> mark(String uuid, int shards, String copy) {
+    private String mark(String uuid, String copy) {
+        return states(uuid, 1, copy).get("a").mark();
+    }
+
+    private Map<String, WriteState> states(String uuid, int shards, String copy) {
         answers(Map.of(
                 "/a/_stats/indexing",
                 "{\"indices\": {\"a\": {\"shards\": {\"0\": [" + copy + "]}}}}",
                 "/a/_settings/index.uuid,index.number_of_shards",
                 "{\"a\": {\"settings\": {\"index\": {\"uuid\": \"%s\", \"number_of_shards\": \"%d\"}}}}"
                         .formatted(uuid, shards)));
-        return api.layoutApi().writeMark("a");
+        return acceptedValue(api.layoutApi().writeStates(List.of("a")));
     }
 
     private static String copy(String node, int written, int deleted, Integer sequenceNumber) {
         return """
-                {"routing": {"primary": true, "node": "%s"}, "indexing": {"index_total": %d, "delete_total": %d} %s}
+                {"routing": {"primary": true, "state": "STARTED", "node": "%s"}, "indexing": {"index_total": %d, "delete_total": %d} %s}
                 """.formatted(
                         node,
                         written,
                         deleted,
-                        sequenceNumber == null ? "" : ", \"seq_no\": {\"max_seq_no\": " + sequenceNumber + "}");
+                        sequenceNumber == null
+                                ? ""
+                                : ", \"seq_no\": {\"max_seq_no\": " + sequenceNumber
+                                        + "}, \"commit\": {\"user_data\": {\"history_uuid\": \"first\"}}");
     }
 
     private void answers(Map<String, String> byPath) {

@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
+import dev.shardwright.base.elasticsearch.documents.SourceBytes;
 import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.documents.WriteResult.Effect;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
@@ -279,6 +280,72 @@ class CopyPodTest {
         job.source.before = atFirst("read", () -> job.source.drop(FROM));
         assertThat(job.order(Task.Copy).problem(State.Outdated)).isEqualTo("Index orders of the source is gone.");
         job.order(Task.Copy, List.of()).done();
+    }
+
+    /** Each document says which mappings it needs, and nearly each request to the source is followed by new ones. */
+    @ParameterizedTest
+    @CsvSource({"true, Compare", "true, Copy", "false, Compare"})
+    void noDocumentIsWrittenBeforeItsMappingsHoweverOftenTheyChange(boolean tracksChanges, Task task) {
+        start(2, 2, 1, 0);
+        job.tracksChanges = tracksChanges;
+        IntStream.range(0, 100).forEach(i -> job.source.put(FROM, key("d" + i), "0"));
+        job.source.before = (request, index) -> {
+            int mappings = job.source.mappings.incrementAndGet();
+            job.source.put(FROM, key("d" + mappings % 100), String.valueOf(mappings));
+        };
+        List<Boolean> inTime = new CopyOnWriteArrayList<>();
+        job.target.answer = write -> {
+            SourceBytes source =
+                    switch (write) {
+                        case DocumentWrite.Create create -> create.source();
+                        case DocumentWrite.Replace replace -> replace.source();
+                        default -> null;
+                    };
+            if (source != null && !source.text().equals("0")) {
+                inTime.add(Integer.parseInt(source.text()) <= job.target.mappings.get());
+            }
+            return Optional.empty();
+        };
+
+        job.order(task).done();
+
+        assertThat(inTime).containsOnly(true);
+    }
+
+    @Test
+    void aSourceThatWasRestoredInPlaceIsAnotherIndexAlsoAfterFurtherWrites() {
+        start(1, 1, 1, 100);
+        Runnable restore = job.source.snapshot(FROM);
+        IntStream.range(0, 10).forEach(i -> job.source.put(FROM, key("d" + i), "{\"n\":0}"));
+        job.order(Task.Compare).done();
+        restore.run();
+        IntStream.range(50, 70).forEach(i -> job.source.put(FROM, key("d" + i), "{}"));
+
+        assertThat(job.order(Task.Finish).problem(State.Outdated)).contains("orders of the source", "another history");
+    }
+
+    @Test
+    void aRestoreDuringALongCopyIsReportedBeforeItsEnd() {
+        start(1, 1, 1, 40_000);
+        job.source.before = atFirst("read", () -> {
+            job.source.snapshot(FROM).run();
+            job.source.show(FROM);
+        });
+
+        assertThat(job.order(Task.Compare).problem(State.Outdated)).contains("another history");
+        assertThat(job.target.content(TO)).hasSizeLessThan(20_000);
+    }
+
+    @Test
+    void aTargetThatWasRestoredInPlaceIsAnotherIndex() {
+        start(1, 1, 1, 10);
+        job.order(Task.Compare).done();
+        Runnable restore = job.target.snapshot(TO);
+        job.source.put(FROM, key("d1"), "{}");
+        job.order(Task.Copy).done();
+        restore.run();
+
+        assertThat(job.order(Task.Finish).problem(State.Outdated)).contains("copy of the target", "another history");
     }
 
     @Test

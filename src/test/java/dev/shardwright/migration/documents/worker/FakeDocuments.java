@@ -11,6 +11,7 @@ import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.documents.WriteResult.Effect;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.base.elasticsearch.layout.WriteState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -48,6 +50,9 @@ final class FakeDocuments implements DocumentsApi {
     /** A larger bulk request gets 429. */
     volatile int mostWrites = Integer.MAX_VALUE;
 
+    /** Rises with each change of the mappings. */
+    final AtomicInteger mappings = new AtomicInteger();
+
     final AtomicLong requests = new AtomicLong();
     final AtomicLong documentsRead = new AtomicLong();
 
@@ -59,6 +64,7 @@ final class FakeDocuments implements DocumentsApi {
         final Map<String, StoredDocument> now = new HashMap<>();
         TreeMap<Long, List<StoredDocument>> visible = new TreeMap<>();
         long last = -1;
+        String history = "first";
 
         Stream<StoredDocument> searchable() {
             return visible.values().stream().flatMap(List::stream);
@@ -99,6 +105,28 @@ final class FakeDocuments implements DocumentsApi {
             joined.last = Math.max(joined.last, shard.last);
         }
         indices.put(index, new Index(index + "-" + names++, List.of(joined)));
+    }
+
+    /** Takes a snapshot, and returns what restores it in place: the index keeps its UUID, and its shards begin a new history. */
+    synchronized Runnable snapshot(String index) {
+        List<Shard> stored = new ArrayList<>();
+        for (Shard shard : index(index).shards()) {
+            Shard copy = new Shard();
+            copy.now.putAll(shard.now);
+            copy.last = shard.last;
+            copy.history = "restored-" + names++;
+            stored.add(copy);
+        }
+        return () -> {
+            synchronized (this) {
+                indices.put(index, new Index(uuidOf(index), stored));
+            }
+        };
+    }
+
+    synchronized String historyOf(String index) {
+        return WriteState.historyOf(
+                index(index).shards().stream().map(shard -> shard.history).toList());
     }
 
     synchronized void drop(String index) {
@@ -183,9 +211,14 @@ final class FakeDocuments implements DocumentsApi {
     }
 
     @Override
+    public String revision(String index) {
+        return request("revision", index, mappings::toString);
+    }
+
+    @Override
     public List<Checkpoints> checkpoints(String index) {
         return request("checkpoints", index, () -> index(index).shards().stream()
-                .map(shard -> new Checkpoints(shard.last - lag, shard.last))
+                .map(shard -> new Checkpoints(shard.last - lag, shard.last, shard.history))
                 .toList());
     }
 

@@ -10,8 +10,11 @@ import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.order.Histories;
+import dev.shardwright.migration.documents.order.LayoutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +35,7 @@ final class FakeJob implements AutoCloseable {
     boolean tracksChanges = true;
 
     private final Thread[] pods;
+    private final Map<String, Histories> histories = new HashMap<>();
     private int order;
 
     FakeJob(int pods, int sourceShards, int targetShards) {
@@ -65,15 +69,39 @@ final class FakeJob implements AutoCloseable {
     }
 
     FakeJob order(Task task) {
+        Histories now = new Histories(tracksChanges ? source.historyOf(FROM) : null, target.historyOf(TO));
         return order(
                 task,
                 List.of(new IndexCopy(
-                        FROM, source.uuidOf(FROM), source.shardsOf(FROM), tracksChanges, TO, target.uuidOf(TO))));
+                        FROM,
+                        source.uuidOf(FROM),
+                        source.shardsOf(FROM),
+                        tracksChanges,
+                        TO,
+                        target.uuidOf(TO),
+                        takeMappings(),
+                        histories.computeIfAbsent(target.uuidOf(TO), first -> now))));
     }
 
     FakeJob order(Task task, List<IndexCopy> indices) {
         target.put(CONTROL, key(CopyOrder.ID), Json.text(new CopyOrder(++order, task, null, indices)));
         return this;
+    }
+
+    private String takeMappings() {
+        target.mappings.set(source.mappings.get());
+        return target.mappings.toString();
+    }
+
+    /** Does what the operator does for the requests of the pods. */
+    private List<CopyReport> answered(List<CopyReport> reports) {
+        for (CopyReport report : reports) {
+            for (LayoutRequest request : report.requests()) {
+                takeMappings();
+                target.put(CONTROL, key(request.id()), Json.text(request));
+            }
+        }
+        return reports;
     }
 
     List<CopyReport> reports() {
@@ -91,7 +119,7 @@ final class FakeJob implements AutoCloseable {
         return await().atMost(Duration.ofSeconds(30))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(2))
-                .until(this::reports, wanted);
+                .until(() -> answered(reports()), wanted);
     }
 
     FakeJob done() {

@@ -1,0 +1,42 @@
+package dev.shardwright.migration.documents.worker;
+
+import dev.shardwright.migration.documents.order.LayoutRequest;
+import java.time.Duration;
+
+/** Keeps a document from the target until that has the mappings under which the source has indexed it. */
+final class LayoutGate {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final CopyContext context;
+    private final IndexSide source;
+    private volatile String revision;
+
+    /** @param revision that of the source which the copy has; null if the copy keeps its own mappings */
+    LayoutGate(CopyContext context, IndexSide source, String revision) {
+        this.context = context;
+        this.source = source;
+        this.revision = revision;
+    }
+
+    /** Afterwards, each document that the source had before this call may be written. */
+    void pass() {
+        if (revision == null) {
+            return;
+        }
+        String now = source.ask(api -> api.revision(source.name()));
+        if (now.equals(revision)) {
+            return;
+        }
+        source.requireSameIndex();
+        LayoutRequest request = LayoutRequest.of(source.name());
+        context.tally().asks(request);
+        try {
+            while (context.control().read(request.id(), LayoutRequest.class).isEmpty()) {
+                context.pauses().pause(POLL);
+            }
+        } finally {
+            context.tally().asksNoLonger(request);
+        }
+        revision = now;
+    }
+}
