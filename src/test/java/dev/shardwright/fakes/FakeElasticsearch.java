@@ -859,6 +859,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         return change("sets", name, index -> {
             settings.forEach((key, value) ->
                     value.ifPresentOrElse(v -> index.settings.put(key, v), () -> index.settings.remove(key)));
+            if (settings.containsKey("index.hidden")) {
+                index.hidden = "true".equals(index.settings.get("index.hidden"));
+            }
             return new Done();
         });
     }

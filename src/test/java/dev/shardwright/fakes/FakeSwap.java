@@ -77,6 +77,11 @@ public interface FakeSwap extends SwapApi {
                 return missing(index);
             }
         }
+        for (NewAlias alias : added) {
+            if (cluster().indices.containsKey(alias.alias()) && !deleted.contains(alias.alias())) {
+                return refused(400, "invalid_alias_name_exception", "an index exists with the same name as the alias");
+            }
+        }
         // Only a snapshot that must be complete prevents a deletion.
         if (deleted.stream().anyMatch(inRunningSnapshots()::contains) && !takesPartialSnapshots()) {
             return refused(400, "snapshot_in_progress_exception", "Cannot delete indices that are being snapshotted");

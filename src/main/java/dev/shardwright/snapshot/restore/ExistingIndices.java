@@ -10,6 +10,7 @@ import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -42,7 +43,7 @@ record ExistingIndices(RestoreRun at) {
             return first.with(RestoredIndices.keepingBlocks(first.result().record(), existing.values()));
         }
         Set<String> names = existing.values().stream().map(IndexDetails::name).collect(Collectors.toSet());
-        // A replaced index keeps its aliases, so those of the snapshot cannot be in the way.
+        // A replaced index gets no alias that is in use, so those of the snapshot cannot be in the way.
         PreflightCheck.Result rest = at.check(
                         RestoreSpecBuilder.builder(spec).includeAliases(false).build(), facts.ignoring(names))
                 .result();
@@ -68,6 +69,7 @@ record ExistingIndices(RestoreRun at) {
                 .with(record.withIndices(record.names(), replacement.targets(), record.missing()))
                 .with(coverage -> coverage.replacement(replacement)
                         .warnings(warnings)
+                        .aliases(new AliasPlan(check.aliases().requested(), Map.of(), Map.of()))
                         .policies(ManagedBy.of(check.existing().values())));
     }
 

@@ -12,12 +12,15 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.snapshot.restore.aliases.ParkedAliases;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.Replacement.Existing;
@@ -25,6 +28,7 @@ import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.restore.plan.replace.ReplaceCheck;
+import dev.shardwright.snapshot.restore.plan.replace.StandInAliases;
 import dev.shardwright.snapshot.restore.plan.replace.SwapRule;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.Counted;
@@ -50,9 +54,11 @@ import java.util.stream.Stream;
  *   <li>A trial shows that each restored index can be cloned. A template then reserves the names, so that no client can
  *       create them while they are free.
  *   <li>Each existing index is blocked for writes, cloned to its copy, and counted.
- *   <li>The swap: one request deletes all existing indices, and moves their aliases to the restored ones.
- *   <li>Each restored index is cloned to the free name. One request deletes it, and moves the aliases to the clone.
- *   <li>The write blocks and the template are removed.
+ *   <li>The trial is repeated, because the copies have taken room. Then comes the swap: one request deletes all existing
+ *       indices, and gives the restored ones their aliases, the {@link ParkedAliases} and the {@link StandInAliases}.
+ *   <li>Each restored index is cloned to the free name, where it is hidden so that no pattern finds both. One request
+ *       deletes it, and moves the aliases to the clone.
+ *   <li>The clone becomes visible. The write blocks, the stand-ins and the template are removed.
  * </ol>
  *
  * <p>Only the cluster shows how far this is, so each method can be repeated after any request. Before the swap all can be
@@ -112,19 +118,26 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
      */
     RestoreRecord settle() {
         deleteTrial();
+        List<WaitingException> waits = new ArrayList<>();
         for (Place place : read()) {
             if (place.restored() != null && !isSwapped(place)) {
                 // This comes first: without the index, a swap that is still on its way is refused.
                 cluster().deleteIndex(place.restored().name(), "it has not replaced " + place.name());
             } else if (place.restored() != null) {
-                takeName(place);
+                takeName(place).ifPresent(waits::add);
             }
         }
         List<Place> places = read();
         for (Place place : places) {
-            if (place.named() != null && replacement.hasBlocked(place.named())) {
-                liftBlock(place);
+            if (place.named() != null && place.restored() == null) {
+                open(place);
             }
+        }
+        if (!waits.isEmpty()) {
+            throw waits.getFirst();
+        }
+        if (places.stream().anyMatch(place -> place.restored() != null)) {
+            throw new WaitingException(SnapshotReason.PuttingBack, "a restored index has not been deleted yet");
         }
         cluster().require(api -> api.releaseNames(replacement.label()));
         List<ReplacedIndex> kept = new ArrayList<>();
@@ -215,13 +228,35 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         }
     }
 
+    /** Gives clients the index that has the name. The stand-ins go last, so that patterns always find it. */
+    private void open(Place place) {
+        if (replacement.hasBlocked(place.named())) {
+            liftBlock(place);
+        }
+        List<AliasAction> standIns = standIns(place, place.named()).stream()
+                .<AliasAction>map(alias -> new AliasAction.Remove(alias, place.name()))
+                .toList();
+        if (!place.hasExisting() && !standIns.isEmpty()) {
+            cluster().require(api -> api.changeAliases(standIns));
+        }
+    }
+
+    private static List<String> standIns(Place place, IndexDetails index) {
+        return StandInAliases.of(place.name()).stream()
+                .filter(index.aliases()::contains)
+                .toList();
+    }
+
     private void liftBlock(Place place) {
         if (place.hasExisting()) {
             // If the request for the block was interrupted, no setting lifts it until that request has completed once.
             cluster().ask(api -> api.blockWrites(place.name()));
         }
-        Map<String, Optional<String>> lifted =
-                Map.of(Replacement.WRITE_BLOCK, Optional.empty(), Replacement.BLOCKED_BY, Optional.empty());
+        Map<String, Optional<String>> lifted = new TreeMap<>(
+                Map.of(Replacement.WRITE_BLOCK, Optional.empty(), Replacement.BLOCKED_BY, Optional.empty()));
+        if (!place.hasExisting() && !place.recorded().hidden()) {
+            lifted.put(Replacement.HIDDEN, Optional.empty());
+        }
         cluster().require(api -> api.putSettings(place.name(), lifted));
     }
 
@@ -265,19 +300,25 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         }
     }
 
-    /** Returns false if the shards are not ready, and none has been copied for a while. */
+    /**
+     * Returns false if the shards are not ready, and none has been copied for a while. While nothing moves, the status
+     * keeps the reason of an earlier wait, so that the time until Stalled goes on.
+     */
     private boolean await(String index, Predicate<IndexShards> isReady, String progress) {
         Instant moved = at.run().now();
         for (IndexShards shards = shards(index); !isReady.test(shards); shards = shards(index)) {
             Duration patience = shards.copies().stream().anyMatch(IndexSwap::isRefusedPrimary)
                     ? REFUSAL_LASTS
                     : RestorePolicy.NODE_RETURNS;
-            if (shards.copies().stream().anyMatch(IndexSwap::isOnItsWay)) {
+            boolean isMoving = shards.copies().stream().anyMatch(IndexSwap::isOnItsWay);
+            if (isMoving) {
                 moved = at.run().now();
             } else if (shards.copies().isEmpty() || at.run().now().isAfter(moved.plus(patience))) {
                 return false;
             }
-            at.run().progress(at.report().waiting(SnapshotReason.PuttingBack, progress));
+            if (isMoving || Conditions.in(at.restore()).stream().anyMatch(SnapshotReason.PuttingBack::isOf)) {
+                at.run().progress(at.report().waiting(SnapshotReason.PuttingBack, progress));
+            }
             at.run().sleep(POLL);
         }
         return true;
@@ -298,10 +339,25 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     }
 
     private void swap(List<Place> places) {
-        List<NewAlias> aliases = new ArrayList<>();
+        requireNoLateSnapshot();
+        places.forEach(this::tryClone);
+        ParkedAliases.Returning returning = parked().returning();
+        RestoreRecord warned = record;
+        for (String warning : returning.warnings()) {
+            warned = warned.withWarning(warning);
+        }
+        if (!warned.equals(record)) {
+            at.save(warned);
+        }
+        List<NewAlias> aliases = new ArrayList<>(returning.aliases());
         for (Place place : places) {
             String restored = place.restored().name();
             aliases.addAll(aliases(place.name(), restored));
+            if (!place.recorded().hidden()) {
+                StandInAliases.of(place.name())
+                        .forEach(alias ->
+                                aliases.add(new NewAlias(restored, alias, JsonNodeFactory.instance.objectNode())));
+            }
             // With this alias, the request also cannot delete a later index of the same name if it arrives twice.
             aliases.add(new NewAlias(
                     restored,
@@ -314,12 +370,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 throw notReplaced(place, objection.get());
             }
         }
-        // Elasticsearch would let a partial snapshot go on without the indices.
-        if (isInSnapshot()) {
-            throw new WaitingException(
-                    SnapshotReason.PuttingBack,
-                    "a snapshot has begun, and the indices are replaced after it" + MEANWHILE);
-        }
+        requireNoLateSnapshot();
         String copies = ShortList.of(replacement.indices().values().stream()
                 .map(replacement::copyName)
                 .toList());
@@ -332,39 +383,63 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 "the indices could not be swapped");
     }
 
-    private void takeName(Place place) {
+    /** Elasticsearch would let a partial snapshot go on without the indices. */
+    private void requireNoLateSnapshot() {
+        if (isInSnapshot()) {
+            throw new WaitingException(
+                    SnapshotReason.PuttingBack,
+                    "a snapshot has begun, and the indices are replaced after it" + MEANWHILE);
+        }
+    }
+
+    /** Returns what this index waits for. That must not keep the other indices from getting their names. */
+    private Optional<WaitingException> takeName(Place place) {
         String restored = place.restored().name();
         if (place.named() == null) {
-            Map<String, Optional<String>> settings =
-                    cloneSettings(place.restored(), place.recorded().hidden());
+            Map<String, Optional<String>> settings = cloneSettings(
+                    place.restored(),
+                    place.recorded().hidden()
+                            || !standIns(place, place.restored()).isEmpty());
             settings.put(Replacement.BLOCKED_BY, Optional.of(replacement.id()));
             cluster().require(api -> api.blockWrites(restored));
             if (cluster().ask(api -> api.cloneIndex(restored, place.name(), settings))
                     instanceof Outcome.Refused<Done>(var why)) {
-                throw new WaitingException(ConnectionReason.Refused, notInPlace(place, ErrorText.of(why)));
+                return Optional.of(
+                        new WaitingException(ConnectionReason.Refused, notInPlace(place, ErrorText.of(why))));
             }
         } else if (!replacement.hasBlocked(place.named())) {
-            throw nameTaken(place, "another client has created it");
+            return Optional.of(nameTaken(place, "another client has created it"));
         }
         if (!await(place.name(), SwapRule::hasAllPrimaries, "starting the shards of the new index " + place.name())) {
-            throw new WaitingException(
-                    SnapshotReason.ShardsMissing,
-                    "no node takes the shards of the new index " + place.name() + ". For the cause, run "
-                            + at.commands().request("GET", "/_cluster/allocation/explain"));
+            return Optional.of(offline(place));
         }
         List<NewAlias> aliases = aliases(restored, place.name());
         List<SwapRule.Seen> seen = see(restored, place.name());
         Optional<String> difference = SwapRule.difference(seen.get(0), seen.get(1));
         if (difference.isPresent()) {
-            throw seen.stream().anyMatch(index -> index.counted() instanceof Counted.Not)
-                    ? new WaitingException(SnapshotReason.ShardsMissing, difference.get())
-                    : nameTaken(place, difference.get());
+            return Optional.of(
+                    seen.stream().anyMatch(index -> index.counted() instanceof Counted.Not)
+                            ? new WaitingException(SnapshotReason.ShardsMissing, notInPlace(place, difference.get()))
+                            : nameTaken(place, difference.get()));
         }
         cluster()
                 .delete(
                         "index " + restored,
                         "its clone " + place.name() + " has its documents",
                         api -> api.swap(List.of(restored), aliases));
+        return Optional.empty();
+    }
+
+    private WaitingException offline(Place place) {
+        return new WaitingException(
+                SnapshotReason.ShardsMissing,
+                "index " + place.name()
+                        + " is offline, because no node takes its shards: writes fail, and so do reads by"
+                        + " this name. Do not restore or delete it. The restored documents are in "
+                        + place.restored().name() + ", which answers for its aliases, and the earlier ones are in "
+                        + replacement.copyName(place.recorded())
+                        + ". Make room on the disks, or correct the allocation settings, and the Restore goes on. For the"
+                        + " cause, run " + at.commands().request("GET", "/_cluster/allocation/explain"));
     }
 
     private WaitingException nameTaken(Place place, String why) {
@@ -391,7 +466,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     private List<NewAlias> aliases(String from, String to) {
         return cluster().require(api -> api.aliasOptions(from)).entrySet().stream()
-                .filter(alias -> !alias.getKey().equals(replacement.alias()))
+                .filter(alias -> !parked().isTemporary(alias.getKey()))
                 .map(alias -> new NewAlias(to, alias.getKey(), alias.getValue()))
                 .toList();
     }
@@ -465,6 +540,10 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     private static FailedException notReplaced(Place place, String why) {
         return new FailedException(
                 SnapshotReason.RestoreFailed, "index " + place.name() + " was not replaced: " + why + AGAIN);
+    }
+
+    private ParkedAliases parked() {
+        return new ParkedAliases(cluster(), replacement);
     }
 
     private TargetCluster cluster() {

@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.time.Duration;
@@ -27,7 +28,10 @@ record ReplacePolicy() implements RestorePolicy {
     public NewRestore request(Restore restore, RestoreRecord record) {
         NewRestore ordinary = ORDINARY.request(restore, record);
         return record.replacement()
-                .map(to -> ordinary.asSuccessor(to.renaming(), to.id()))
+                .map(to -> ordinary.asSuccessor(
+                        to.renaming(),
+                        to.id(),
+                        record.aliases().map(AliasPlan::requested).orElse(false)))
                 .orElse(ordinary);
     }
 

@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.restore.aliases.LeftOutAliases;
+import dev.shardwright.snapshot.restore.aliases.ParkedAliases;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.preflight.NameConflicts;
@@ -114,6 +115,11 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                 }
             }
             if (outcome instanceof Outcome.Refused<Done>(var why) && !hasEarlierRequestStarted()) {
+                if (wanted().aliases()
+                        && record.replacement().isPresent()
+                        && why.reason().contains("alias")) {
+                    return continueWith(ParkedAliases.givenUp(record, why));
+                }
                 if (wanted().aliases() && record.aliases().isPresent() && isAboutWriteIndex(why)) {
                     return continueWith(withoutAliases(why));
                 }
@@ -132,6 +138,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     RestoreRecord leaveOutAliases(RestoreRecord started) {
         if (started.aliases().isEmpty()) {
             return started;
+        }
+        if (started.replacement().isPresent()) {
+            return new ParkedAliases(at.cluster(), started.replacement().orElseThrow()).park(started);
         }
         LeftOutAliases aliases =
                 new LeftOutAliases(at.cluster(), started, started.aliases().orElseThrow());

@@ -92,6 +92,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
             record = record();
         }
         at(record).policy().finish(at(record), record, !report(record).hasFailed());
+        for (String late : record().coverage().warnings()) {
+            record = record.withWarning(late);
+        }
         RestoreStatus ended = report(record).ended(record, at(record).counts());
         new RestoreMarkWriter(at(record).cluster())
                 .write(run.resource(), RestoreMark.ended(spec(), ended).forNextAttempt(run.resource(), record));

@@ -125,7 +125,8 @@ class CopiesOutOfReachTest {
         assertThat(visible).containsExactly("a", "b");
         assertThat(names).hasSizeGreaterThan(7);
         assertThat(reachedBy("s*")).containsExactly("shop");
-        assertThat(reachedBy("*a")).containsExactly("a");
+        assertThat(reachedBy("*a")).containsExactly("a", "~a");
+        assertThat(reachedBy("*b*")).filteredOn(name -> !name.startsWith(".")).containsExactly("b", "b~", "~b");
         assertThat(reachedBy("*-*")).isEmpty();
     }
 

@@ -11,6 +11,8 @@ import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +87,7 @@ class ReplaceTest {
 
     @Test
     void anUpdateAfterTheCopyPreventsTheSwap() {
-        world.onceBefore("aliasOptions", () -> world.a.write("written-0", "changed"));
+        world.onceBeforeTheLastCounts(() -> world.a.write("written-0", "changed"));
 
         assertThat(end(world, "RestoreFailed")).contains("a has 1 documents after 2 writes, and its copy 1 after 1");
 
@@ -94,7 +96,7 @@ class ReplaceTest {
 
     @Test
     void aLiftedBlockPreventsTheSwap() {
-        world.onceBefore("aliasOptions", () -> world.b.block(false));
+        world.onceBeforeTheLastCounts(() -> world.b.block(false));
 
         assertThat(end(world, "RestoreFailed")).contains("lifted the write block of b");
 
@@ -104,7 +106,7 @@ class ReplaceTest {
     @Test
     void aBlockOfAnotherClientStaysAfterAFailure() {
         world.a.block(true);
-        world.onceBefore("aliasOptions", () -> world.b.block(false));
+        world.onceBeforeTheLastCounts(() -> world.b.block(false));
 
         end(world, "RestoreFailed");
 
@@ -128,7 +130,7 @@ class ReplaceTest {
 
     @Test
     void aCopyStaysIfTheExistingIndexHasLostAShard() {
-        world.onceBefore("aliasOptions", () -> world.a.shards.set(0, FakeIndex.Shard.LOST));
+        world.onceBeforeTheLastCounts(() -> world.a.shards.set(0, FakeIndex.Shard.LOST));
 
         String message = end(world, "RestoreFailed");
 
@@ -187,7 +189,7 @@ class ReplaceTest {
                     }
                 },
                 REPLACE);
-        late.onceBefore("aliasOptions", () -> late.cluster
+        late.onceBeforeTheLastCounts(() -> late.cluster
                 .addSnapshot("running", "2026-05-01T11:59:00Z", SnapshotInfo.State.IN_PROGRESS)
                 .indices
                 .put("a", late.a));
@@ -242,6 +244,73 @@ class ReplaceTest {
 
         full.assertUnchanged("no room");
         assertThat(blockedSeconds[0]).isLessThan(beginning.equals("a") ? 15 : 1);
+    }
+
+    @Test
+    void theRoomForTheCloneIsCheckedAgainAfterTheCopyHasTakenItsOwn() {
+        world.operator.before("existingShardStates", () -> world.cluster.indices.values().stream()
+                .filter(index -> !world.copies().isEmpty() && index.name.contains(".trial."))
+                .forEach(index -> index.shards.set(0, FakeIndex.Shard.REFUSED)));
+
+        assertThat(end(world, "RestoreFailed")).contains("no node takes a clone");
+
+        world.assertUnchanged("a disk that the copy has filled");
+    }
+
+    @Test
+    void anIndexThatNoNodeTakesAfterTheSwapStallsTheRestoreAndHoldsNoOther() {
+        boolean[] isFull = {true};
+        world.operator.before("existingShardStates", () -> {
+            FakeIndex named = world.cluster.indices.get("a");
+            if (named != null && named != world.a && !named.allShardsStarted()) {
+                Collections.fill(named.shards, isFull[0] ? FakeIndex.Shard.REFUSED : FakeIndex.Shard.STARTED);
+            }
+        });
+        world.stopAfter(1200);
+
+        assertThat(world.restoreUnchecked()).isFalse();
+
+        assertThat(world.status().conditions())
+                .filteredOn(condition -> condition.getType().equals("Stalled"))
+                .singleElement()
+                .satisfies(stalled -> assertThat(stalled.getMessage())
+                        .startsWith("index a is offline")
+                        .contains(".shardwright.replace.", ".shardwright.kept.", "/_cluster/allocation/explain"));
+        assertThat(world.searchedBy("a*")).singleElement().matches(FakeIndex::allShardsStarted);
+        assertThat(world.cluster.indices.get("b")).isNotSameAs(world.b).matches(FakeIndex::isWritable);
+        isFull[0] = false;
+        world.stopAfter(600);
+        end(world, "Verified");
+        world.assertReplaced("after the disk has room");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a*", "*a", "b*", "shop"})
+    void aSearchAlwaysFindsExactlyOneIndexWithAllItsShards(String pattern) {
+        List<String> wrong = new ArrayList<>();
+        world.beforeEachRequest(() -> {
+            List<FakeIndex> found = world.searchedBy(pattern);
+            if (found.size() != 1 || !found.getFirst().allShardsStarted()) {
+                wrong.add(world.operator.request);
+            }
+        });
+
+        end(world, "Verified");
+
+        assertThat(wrong).isEmpty();
+        world.assertReplaced(pattern);
+    }
+
+    @Test
+    void aHiddenIndexStaysOutOfPatterns() {
+        world.b.hidden = true;
+        List<FakeIndex> found = new ArrayList<>();
+        world.beforeEachRequest(() -> found.addAll(world.searchedBy("b*")));
+
+        end(world, "Verified");
+
+        assertThat(found).isEmpty();
+        assertThat(world.cluster.indices.get("b").hidden).isTrue();
     }
 
     /** Like MetadataIndexStateService: until a request for the block has completed, no setting lifts it. */

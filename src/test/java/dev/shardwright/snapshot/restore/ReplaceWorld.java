@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.ReplacedIndex;
+import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -13,6 +14,7 @@ import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
+import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +93,37 @@ final class ReplaceWorld extends RestoreWorld {
         }
     }
 
+    /** Lets a Snapshot resource know which aliases the indices have in the snapshot. */
+    void recordAliases() {
+        Map<String, IndexCount> all = new TreeMap<>(counts.orElseThrow().indices());
+        all.replaceAll((name, count) -> {
+            FakeIndex stored = cluster.stored.get(name);
+            Set<String> writers = new TreeSet<>(stored.aliases.keySet());
+            writers.removeIf(alias -> !stored.aliases.get(alias));
+            return count.from(IndexOrigin.of(stored.details(), writers));
+        });
+        counts = Optional.of(new Counts(CheckedCluster.SNAPSHOT, NAMES, all));
+    }
+
+    /** Like IndexNameExpressionResolver: a pattern finds the indices that are not hidden, and those of visible aliases. */
+    List<FakeIndex> searchedBy(String pattern) {
+        return cluster.indices.values().stream()
+                .filter(index -> Stream.concat(
+                                index.hidden ? Stream.empty() : Stream.of(index.name),
+                                index.aliases.keySet().stream().filter(alias -> !CopyName.REPLACE.isOf(alias)))
+                        .anyMatch(name -> Wildcards.match(pattern, name)))
+                .toList();
+    }
+
+    /** Runs the action before each request to Elasticsearch or Kubernetes. */
+    void beforeEachRequest(Runnable action) {
+        var others = operator.outcomes;
+        operator.outcomes = receiver -> {
+            action.run();
+            return others.apply(receiver);
+        };
+    }
+
     void writeToAll() {
         Stream.of("a", "b", "shop").forEach(this::write);
     }
@@ -155,6 +188,16 @@ final class ReplaceWorld extends RestoreWorld {
         AtomicBoolean isDone = new AtomicBoolean();
         operator.before(request, () -> {
             if (!isDone.getAndSet(true)) {
+                action.run();
+            }
+        });
+    }
+
+    /** Runs the action once, when the copies are complete, and the indices are about to be compared with them. */
+    void onceBeforeTheLastCounts(Runnable action) {
+        AtomicBoolean isDone = new AtomicBoolean();
+        operator.before("aliasOptions", () -> {
+            if (!copies().isEmpty() && !isDone.getAndSet(true)) {
                 action.run();
             }
         });

@@ -72,15 +72,15 @@ public record NewRestore(
     }
 
     /**
-     * The same restore for indices that will replace others. Until then they are hidden, blocked for writes, without
-     * aliases, and left out of backups like a test copy.
+     * The same restore for indices that will replace others. Until then they are hidden, blocked for writes, and left
+     * out of backups like a test copy.
      */
-    public NewRestore asSuccessor(Renaming temporary, String id) {
+    public NewRestore asSuccessor(Renaming temporary, String id, boolean withAliases) {
         return new NewRestore(
                 indices,
                 false,
                 Optional.of(temporary),
-                false,
+                withAliases,
                 false,
                 List.of(),
                 Stream.concat(leftOut.stream().filter(setting -> !setting.equals(COPY_OF)), Stream.of("index.blocks.*"))

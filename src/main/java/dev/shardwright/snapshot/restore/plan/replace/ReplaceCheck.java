@@ -18,6 +18,7 @@ import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.snapshot.verification.Mount;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -219,15 +220,19 @@ public record ReplaceCheck(
 
     /** What the indices will not have any more, for the result. */
     public List<String> warnings() {
-        List<String> lost = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
-        existing.forEach((source, index) -> stored(source).map(IndexCount::origin).stream()
-                .flatMap(origin -> origin.aliases().keySet().stream())
-                .filter(alias -> spec.wantsAliases() && !index.aliases().contains(alias))
-                .forEach(lost::add));
-        if (!lost.isEmpty()) {
-            warnings.add("These aliases are only in the snapshot, and are not restored: " + ShortList.of(lost, 5));
+        return aliases().warnings();
+    }
+
+    /** What becomes of the aliases that the indices have in the snapshot. */
+    public ReturningAliasesRule.Plan aliases() {
+        Map<String, Optional<Map<String, Boolean>>> stored = new TreeMap<>();
+        if (spec.wantsAliases()) {
+            existing.forEach((source, index) -> stored.put(
+                    index.name(), stored(source).map(IndexCount::origin).map(IndexOrigin::aliases)));
         }
-        return warnings;
+        Set<String> taken = new HashSet<>();
+        facts.indices().forEach(index -> taken.add(index.name()));
+        facts.streams().forEach(stream -> taken.add(stream.name()));
+        return new ReturningAliasesRule(facts.aliases(), taken).plan(stored);
     }
 }
