@@ -13,12 +13,15 @@ import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.bench.BenchSetting;
 import dev.shardwright.bench.FastWaiting;
 import dev.shardwright.bench.Figure;
-import dev.shardwright.bench.Goal;
 import dev.shardwright.bench.Installation;
 import dev.shardwright.bench.Line;
 import dev.shardwright.bench.LiveCluster;
+import dev.shardwright.bench.OperatorProcess;
 import dev.shardwright.bench.Section;
 import dev.shardwright.bench.TenTimes;
+import dev.shardwright.bench.documents.DocumentFigures.Block;
+import dev.shardwright.bench.documents.DocumentFigures.OfPod;
+import dev.shardwright.bench.documents.DocumentFigures.SourceCpu;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
@@ -26,20 +29,25 @@ import dev.shardwright.e2e.harness.versions.DevVersions;
 import dev.shardwright.e2e.harness.versions.TestImage;
 import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Copies documents of 1 kB from one node of OpenSearch to one of Elasticsearch. */
+/** Copies documents of 1 kB from one node of OpenSearch to an ElasticCluster. */
 public final class DocumentsSection implements Section {
     private static final String ALL = "all";
     private static final String TENTH = "tenth";
     private static final int DELETED = 100;
-    private static final double MEGABYTES_OF_POD = 512 * 1024 * 1024 / 1e6;
+    private static final int IDLE_INDICES = 200;
+    private static final int IDLE_DOCUMENTS = 10;
+    private static final int SHORT_BLOCKS = 3;
 
     /** The servers use both compilers, as in production. Those of the tests use only the first. */
     private static final String SOURCE = """
@@ -65,6 +73,8 @@ public final class DocumentsSection implements Section {
     private final int tenth = documents / TenTimes.FACTOR;
     private LoadedServer source;
     private LoadedServer target;
+    private OperatorProcess sourceProcess;
+    private String sourceUrl;
 
     @Override
     public String name() {
@@ -104,8 +114,9 @@ public final class DocumentsSection implements Section {
             FastWaiting.until(
                     "the source",
                     () -> Readiness.isPodReady(namespace.pod("source").orElseThrow()));
-            String sourceUrl = "http://"
-                    + namespace.pod("source").orElseThrow().getStatus().getPodIP() + ":9200";
+            Pod sourcePod = namespace.pod("source").orElseThrow();
+            sourceProcess = OperatorProcess.in(sourcePod).orElseThrow();
+            sourceUrl = "http://" + sourcePod.getStatus().getPodIP() + ":9200";
             String address = live.cluster().pods().getFirst().getStatus().getPodIP();
             source = new LoadedServer(new ClusterClient(
                     Target.outside(BaseUrl.of(sourceUrl), new Authentication.None(), new Trust.Public()),
@@ -115,20 +126,83 @@ public final class DocumentsSection implements Section {
                     sourceUrl,
                     "https://" + address + ":9200",
                     namespace.secret(Names.elasticUser(live.cluster().name()), "password"));
+            // They wait without a pod, and until then the operator keeps its role on the target.
+            List<TimedMigration> ofTwo = IntStream.range(0, SHORT_BLOCKS)
+                    .mapToObj(run -> idle("two" + run, 2, live))
+                    .toList();
             fillSource(TENTH, tenth);
             fillSource(ALL, documents);
-            double memoryOfTenth;
-            try (OrderedPod pod = new OrderedPod(TENTH, image, sourceUrl, live.cluster(), target)) {
-                memoryOfTenth = migrate(pod, TENTH, tenth).memory();
+            ofTwo.forEach(TimedMigration::awaitWaiting);
+            List<Line> lines = new ArrayList<>(sameSettings(image, live));
+            try {
+                // A shard that moves would cost time, and would begin to count its writes again.
+                target.send(
+                        "PUT",
+                        "/_cluster/settings",
+                        "{\"persistent\": {\"cluster.routing.rebalance.enable\": \"none\"}}");
+                live.apply(manifest -> manifest.putInPool("node", "replicas", "2"));
+                live.settle();
+                lines.addAll(withReplica(dump, live));
+                lines.addAll(blocks(ofTwo, live));
+            } catch (RuntimeException | AssertionError e) {
+                throw new IncompleteException(lines, e);
             }
-            List<String> options = fastest(dump);
-            double reading = shown("reading alone", FastWaiting.seconds(() -> source.read(ALL)));
-            double writing = shown("writing alone", into(ALL, documents, () -> target.write(ALL, upTo(documents), 0)));
-            double dumping = shown("elasticdump", into(ALL, documents, () -> dump.copy(ALL, options)));
-            try (OrderedPod pod = new OrderedPod(ALL, image, sourceUrl, live.cluster(), target)) {
-                return lines(migrate(pod, ALL, documents), memoryOfTenth, reading, writing, dumping, options);
-            }
+            return lines;
         }
+    }
+
+    private List<Line> sameSettings(String image, LiveCluster live) {
+        double memoryOfTenth;
+        try (OrderedPod pod = new OrderedPod(TENTH, image, sourceUrl, live.cluster(), target)) {
+            memoryOfTenth = migrate(pod, TENTH, tenth).memory();
+        }
+        double reading = shown("reading alone", FastWaiting.seconds(() -> source.read(ALL)));
+        target.create(ALL);
+        double writing = shown("writing alone", into(ALL, documents, () -> target.write(ALL, upTo(documents), 0)));
+        try (OrderedPod pod = new OrderedPod(ALL, image, sourceUrl, live.cluster(), target)) {
+            return DocumentFigures.sameSettings(migrate(pod, ALL, documents), memoryOfTenth, reading, writing);
+        }
+    }
+
+    /** The Migration takes the settings of the source, so the source gets the defaults too. */
+    private List<Line> withReplica(Elasticdump dump, LiveCluster live) {
+        int count = documents - DELETED;
+        source.send("PUT", "/" + ALL + "/_settings", "{\"number_of_replicas\": 1, \"refresh_interval\": null}");
+        List<String> options = fastest(dump);
+        double dumping = shown("elasticdump", dumped(dump, ALL, count, options));
+
+        TimedMigration migration = new TimedMigration("replicated", ALL, sourceUrl, live.cluster());
+        Instant began = migration.startJob();
+        FastWaiting.until("all documents", () -> target.written(ALL) >= count);
+        double written = shown("written", FastWaiting.seconds(began, Instant.now()));
+        migration.awaitCopy();
+        shown("compared", FastWaiting.seconds(began, Instant.now()));
+        FastWaiting.until("the replica", () -> target.isGreenWithReplica(ALL));
+        double green = shown("green", FastWaiting.seconds(began, Instant.now()));
+        assertThat(target.count(ALL)).isEqualTo(count);
+        target.delete(ALL);
+        return DocumentFigures.withReplica(written, green, dumping, options);
+    }
+
+    /** The many indices are created afterwards, because they would also lengthen the short blocks. */
+    private List<Line> blocks(List<TimedMigration> ofTwo, LiveCluster live) {
+        List<Block> shortOnes = ofTwo.stream().map(DocumentsSection::block).toList();
+        return DocumentFigures.blocks(shortOnes, block(idle("many", IDLE_INDICES, live)), IDLE_INDICES);
+    }
+
+    private static Block block(TimedMigration migration) {
+        Block block = migration.cutOver();
+        shown("blocked by " + migration.name() + ", which announced " + block.announced() + " s", block.seconds());
+        return block;
+    }
+
+    /** Starts a Migration of new small indices. */
+    private TimedMigration idle(String name, int indices, LiveCluster live) {
+        for (int number = 0; number < indices; number++) {
+            source.create(name + "-" + number);
+            source.write(name + "-" + number, upTo(IDLE_DOCUMENTS), 0);
+        }
+        return new TimedMigration(name, name + "-*", sourceUrl, live.cluster()).prepareCutover();
     }
 
     private static ClusterManifest manifest() {
@@ -159,8 +233,7 @@ public final class DocumentsSection implements Section {
         List<String> best = List.of();
         double shortest = Double.MAX_VALUE;
         for (List<String> options : Elasticdump.OPTIONS) {
-            double seconds =
-                    shown("a tenth with " + options, into(TENTH, tenth - DELETED, () -> dump.copy(TENTH, options)));
+            double seconds = shown("a tenth with " + options, dumped(dump, TENTH, tenth - DELETED, options));
             if (seconds < shortest) {
                 shortest = seconds;
                 best = options;
@@ -169,23 +242,30 @@ public final class DocumentsSection implements Section {
         return best;
     }
 
-    /** The time to fill a new index of the target. */
+    /** The replica gets each write, so the index stays green. */
+    private double dumped(Elasticdump dump, String index, int count, List<String> options) {
+        target.createWithDefaults(index);
+        FastWaiting.until("the replica", () -> target.isGreenWithReplica(index));
+        return into(index, count, () -> dump.copy(index, options));
+    }
+
+    /** The time to fill an empty index of the target, which is then deleted. */
     private double into(String index, int count, Runnable fill) {
-        target.create(index);
         double seconds = FastWaiting.seconds(fill);
         assertThat(target.count(index)).isEqualTo(count);
         target.delete(index);
         return seconds;
     }
 
-    private record Migrated(double copied, double compared, double finished, double memory) {}
-
-    private Migrated migrate(OrderedPod pod, String index, int count) {
+    private OfPod migrate(OrderedPod pod, String index, int count) {
         target.create(index);
         List<IndexCopy> pair = List.of(new IndexCopy(index, source.uuid(index), 1, true, index, target.uuid(index)));
+        double cpuBefore = sourceProcess.cpu();
         pod.order(Task.Compare, pair);
         double copied = shown("copied " + index, pod.secondsUntil(report -> report.copied() >= count));
+        double cpuBetween = sourceProcess.cpu();
         double compared = shown("compared", pod.secondsUntilDone());
+        SourceCpu cpu = new SourceCpu(cpuBetween - cpuBefore, sourceProcess.cpu() - cpuBetween);
         assertThat(pod.report().compared()).isEqualTo(count);
 
         int[] some = new Random(1)
@@ -206,44 +286,7 @@ public final class DocumentsSection implements Section {
         assertThat(pod.report().deleted()).isEqualTo(DELETED);
         assertThat(target.count(index)).isEqualTo(count - DELETED);
         target.delete(index);
-        return new Migrated(copied, compared, finished, pod.memoryPeak());
-    }
-
-    private static List<Line> lines(
-            Migrated job, double memoryOfTenth, double reading, double writing, double dumping, List<String> options) {
-        return List.of(
-                Line.of("copied", "until all are written", job.copied(), "s"),
-                Line.of("compared", "the first copy: until all are also compared", job.compared(), "s"),
-                Line.of("elasticdump", "elasticdump, which compares nothing", dumping, "s")
-                        .detail(String.join(" ", options)),
-                Line.of(
-                        "to-elasticdump",
-                        "written: ratio to elasticdump",
-                        job.copied() / dumping,
-                        "",
-                        Goal.atMost(0.5)),
-                Line.of("reading", "reading alone", reading, "s"),
-                Line.of("writing", "writing alone", writing, "s"),
-                Line.of(
-                        "to-servers",
-                        "written: ratio to the sum of both",
-                        job.copied() / (reading + writing),
-                        "",
-                        Goal.atMost(1.25)),
-                Line.of("finished", "the last copy, with 1 % changed and 100 deleted", job.finished(), "s"),
-                Line.of("to-first", "ratio to the first copy", job.finished() / job.compared(), "", Goal.atMost(0.1)),
-                Line.of(
-                        "memory",
-                        "resident memory of the pod, peak",
-                        job.memory(),
-                        "MB",
-                        Goal.atMost(MEGABYTES_OF_POD)),
-                Line.of(
-                        "to-tenth",
-                        "ratio to a tenth of the documents",
-                        job.memory() / memoryOfTenth,
-                        "",
-                        Goal.atMost(1)));
+        return new OfPod(copied, compared, finished, pod.memoryPeak(), cpu);
     }
 
     private static int[] upTo(int count) {

@@ -25,7 +25,7 @@ record LoadedServer(ClusterClient client) {
     private static final int WORDS = 12;
 
     private static final String INDEX = """
-            {"settings": {"number_of_shards": 1, "number_of_replicas": 0, "refresh_interval": "1s"},
+            {"settings": %s,
              "mappings": {"properties": {"time": {"type": "date"}, "customer": {"type": "keyword"},
                "amount": {"type": "long"}, "text": {"type": "text"}, "payload": {"type": "binary"}}}}""";
 
@@ -40,7 +40,25 @@ record LoadedServer(ClusterClient client) {
     }
 
     void create(String index) {
-        send("PUT", "/" + index, INDEX);
+        send("PUT", "/" + index, INDEX.formatted("{\"number_of_replicas\": 0, \"refresh_interval\": \"1s\"}"));
+    }
+
+    /** The defaults are one shard and one replica. */
+    void createWithDefaults(String index) {
+        send("PUT", "/" + index, INDEX.formatted("{}"));
+    }
+
+    boolean isGreenWithReplica(String index) {
+        JsonNode health = json("GET", "/_cluster/health/" + index, "");
+        return health.path("status").asText().equals("green")
+                && health.path("active_shards").asInt() == 2;
+    }
+
+    /** The documents that the primaries have indexed. It needs no refresh. */
+    long written(String index) {
+        return json("GET", "/" + index + "/_stats/indexing?filter_path=_all.primaries", "")
+                .at("/_all/primaries/indexing/index_total")
+                .asLong();
     }
 
     /** Its merges would slow down what is measured next. */
