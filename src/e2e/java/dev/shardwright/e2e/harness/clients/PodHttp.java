@@ -1,7 +1,11 @@
 package dev.shardwright.e2e.harness.clients;
 
+import dev.shardwright.api.HttpTls.ClientAuthentication;
+import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.base.certificates.TlsTrust;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.e2e.harness.Authorities;
+import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestPlugin;
@@ -14,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +62,7 @@ public final class PodHttp implements AutoCloseable {
     private final CloseableHttpClient http;
     private final boolean keepsConnections;
     private final Map<String, LocalPortForward> kept = new ConcurrentHashMap<>();
+    private boolean triesOnce;
 
     public PodHttp(TestNamespace namespace, String user, String password, String authority) {
         this(namespace, user, password, authority, false);
@@ -74,6 +80,32 @@ public final class PodHttp implements AutoCloseable {
     /** A client without TLS. */
     public static PodHttp plain(TestNamespace namespace, String user, String password) {
         return new PodHttp(namespace, "http", Optional.of(basic(user, password)), SSLContexts.createDefault(), false);
+    }
+
+    /**
+     * A client of the user elastic for many requests that are not tried again. It keeps its connections, and has a
+     * certificate if the cluster asks for one.
+     */
+    public static PodHttp busy(Cluster cluster) {
+        TestNamespace namespace = cluster.namespace();
+        String certificate = Names.clientCertificate(cluster.name());
+        ClientAuthentication asked =
+                cluster.resource().require().getSpec().http().tls().clientAuthentication();
+        Optional<IssuedCertificate> client = asked == null || asked == ClientAuthentication.None
+                ? Optional.empty()
+                : Optional.of(new IssuedCertificate(
+                        namespace.secret(certificate, "tls.crt"), namespace.secret(certificate, "tls.key")));
+        String authority = namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt");
+        String login = basic("elastic", namespace.secret(Names.elasticUser(cluster.name()), "password"));
+        try {
+            SSLContext tls =
+                    TlsTrust.of(List.of(authority), Optional.empty(), client).context();
+            PodHttp http = new PodHttp(namespace, "https", Optional.of(login), tls, true);
+            http.triesOnce = true;
+            return http;
+        } catch (TlsTrust.UnreadableCertificateException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private PodHttp(
@@ -115,7 +147,7 @@ public final class PodHttp implements AutoCloseable {
     public String send(String pod, String method, String path, String body) {
         return send(pod, method, path, body, request -> {
             authorization.ifPresent(a -> request.setHeader("Authorization", a));
-            if (!keepsConnections && !method.equals("GET")) {
+            if (triesOnce || (!keepsConnections && !method.equals("GET"))) {
                 request.setConfig(SINGLE_WRITE);
             }
         });
