@@ -74,10 +74,7 @@ async function list(plural, namespace = scope) {
 
 /** Several lists, by their names. Those that the user has no permission for are empty, and `refused` has their names. */
 export async function lists(plurals, namespace = scope) {
-    // An earlier operator has fewer kinds. If none exists, it is not installed.
-    let unknown = 0;
-    const found = await Promise.all(plurals.map(plural => list(plural, namespace)
-        .catch(failure => (failure.status === 404 && ++unknown < plurals.length ? [] : unlessForbidden(failure)))));
+    const found = await Promise.all(plurals.map(plural => list(plural, namespace).catch(unlessForbidden)));
     return {...Object.fromEntries(plurals.map((plural, i) => [plural, found[i] ?? []])), refused: plurals.filter((_, i) => !found[i])};
 }
 

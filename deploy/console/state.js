@@ -97,9 +97,8 @@ export function state(resource) {
     const doubt = condition(resource, 'Trusted');
     if (doubt) return because(ended ? 'warn' : 'bad', doubt);
     if (ended) return because(finished(ended), ended);
-    if (!ready) return {tone: 'unknown', text: 'No status yet'};
-    // An earlier operator writes no verdict. Ready says nothing about the backups and the other resources of a cluster.
-    if (resource.kind === 'ElasticCluster') return because('unknown', ready);
+    // Only its verdict says that a cluster is healthy: Ready leaves out its backups and its other resources.
+    if (!ready || resource.kind === 'ElasticCluster') return {tone: 'unknown', text: 'No status yet'};
     const backup = condition(resource, 'Protected');
     if (backup && backup.status !== 'True') return because(isFirstRun(resource, backup) || backup.reason === 'Suspended' ? 'warn' : 'bad', backup);
     if (REQUESTED.has(ready.reason)) return because('idle', ready);

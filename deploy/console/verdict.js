@@ -7,7 +7,6 @@ import {condition, isOutdated, problems, state, verdictState, workOfVerdict} fro
 import {words} from './text.js';
 
 export const NOT_READ = 'The operator has not read the last change of the spec. If this does not change within a minute, check that the operator runs.';
-const NO_VERDICT = 'This version of the operator writes no verdict. The conditions of a cluster say nothing about its backups and its other resources.';
 
 /** What the cluster reports about itself. The verdict and the table of nodes replace the conditions for a planned change. */
 function concerns(cluster) {
@@ -40,7 +39,6 @@ export function verdictOf(cluster, said) {
             work && workBar(work),
             concerns(cluster).filter(found => overlap(cause, found.message)).map(found => explained(cluster, found, said)),
             known.verdict?.command && nextStep(verdict.command, namespace, said),
-            !verdict && known.condition && h('p', {class: 'muted'}, NO_VERDICT),
             resourceProblems(verdict?.problems ?? [], namespace, said)));
 }
 

@@ -190,7 +190,7 @@ status:
   conditions:
   - {type: Ready, status: "True", reason: Scheduled, lastTransitionTime: "2025-03-01T08:00:00Z", message: "the next run is due at 2026-03-12T13:00:00Z"}
 ---
-# As an operator without verdicts writes it.
+# Its status has no verdict.
 apiVersion: shardwright.dev/v1alpha1
 kind: ElasticCluster
 metadata: {name: earlier, namespace: on-call}

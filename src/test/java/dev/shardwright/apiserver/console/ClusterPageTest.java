@@ -65,7 +65,7 @@ class ClusterPageTest extends InBrowser {
     @Test
     void withoutAVerdictNoClusterIsCalledHealthy() throws IOException {
         openCluster("earlier");
-        assertThat(text(".verdict.unknown")).contains("All nodes ready", "writes no verdict");
+        assertThat(text(".verdict.unknown")).contains("No status yet");
         assertThat(each("th", "e.innerText")).doesNotContain("Roles", "Disk", "Restarts");
         assertNoErrorsOrExternalRequests();
     }

@@ -159,9 +159,9 @@ class ConsoleTest extends InBrowser {
         browser.open(console("-n", "shop"));
         browser.await("recommendations");
         for (String line : """
-                ElasticCluster | Ready=True:AllNodesReady                              | unknown: All nodes ready
+                ElasticCluster | Ready=True:AllNodesReady                              | unknown: No status yet
                 ElasticCluster | Ready=True:AllNodesReady Stalled=True:InvalidSpec     | bad: Invalid spec
-                ElasticCluster | Ready=False:HealthRed                                 | unknown: Health red
+                ElasticCluster | Ready=False:HealthRed                                 | unknown: No status yet
                 ElasticCluster | Bootstrapped=True:Formed                              | unknown: No status yet
                 Kibana | Ready=False:Stopped                                           | idle: Stopped
                 Kibana | Ready=False:PodsFailing Stalled=True:OOMKilled                | bad: OOM killed
