@@ -141,7 +141,7 @@ screenshots: kube ## Writes the images of the console in docs/images
 	@$(MVN) test -Dtest='ConsoleTest#everyViewFitsTheScreen' -Dconsole.screenshots=true
 
 .PHONY: crds
-crds: ## Generates deploy/crds, deploy/argocd, the fields, reasons and redirects in docs, and parts of the kubectl plugin
+crds: ## Generates deploy/crds, deploy/argocd, the fields and reasons in docs, and parts of the kubectl plugin
 	@$(MVN) test -Dtest=GeneratedCrdTest -Dcrds.write=true
 
 .PHONY: format

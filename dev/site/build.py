@@ -76,22 +76,7 @@ def source(page: pages.Page) -> str:
     if any('class="mermaid"' in section.html for section in page.sections):
         # Without this script, the theme loads Mermaid from another host.
         parts.append(f'<script src="{os.path.relpath(DOCS / "assets/mermaid.js", page.path.parent)}"></script>')
-    if targets := redirects(page.path):
-        script = f"const to = {json.dumps(targets)}[location.hash.slice(1)]; if (to) location.replace(to);"
-        parts.append(f'<script type="module">{script}</script>')
     return "\n\n".join(parts) + "\n"
-
-
-def redirects(page: Path) -> dict[str, str]:
-    """The new address of each anchor of the page that has moved. The empty anchor stands for the page itself."""
-    targets = {}
-    for line in (HERE / "redirects.txt").read_text(encoding="utf-8").splitlines():
-        if line and not line.startswith("#"):
-            old, new = line.split()
-            name, _, anchor = old.partition("#")
-            if DOCS / name == page:
-                targets[anchor] = links.on_site(page, new)
-    return targets
 
 
 def menu() -> list[dict[str, Any]]:
@@ -119,7 +104,7 @@ def menu_target(link: str) -> str | list[str]:
 
 def search_records(page: pages.Page) -> list[dict[str, Any]]:
     """One record for each section, and one for each row that describes a name."""
-    if page.path == INDEX or page.title == "This page has moved":
+    if page.path == INDEX:
         return []
     address = links.address(page.path)
     is_list = page.path in LISTS

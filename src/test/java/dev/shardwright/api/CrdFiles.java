@@ -80,7 +80,6 @@ final class CrdFiles {
                 Path.of("deploy/crds/%s.yaml".formatted(crd.at("/metadata/name").asText())), HEADER + yaml(crd)));
         files.putAll(KindLists.files(crds, HEADER));
         files.putAll(KindPages.files(crds));
-        Redirects.addTo(files);
         files.putAll(ReasonLists.files());
         files.put(ReportedSpecs.FILE, HEADER + ReportedSpecs.of(specs()));
         files.put(PluginAdvice.FILE, PluginAdvice.table());

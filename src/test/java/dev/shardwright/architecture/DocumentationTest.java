@@ -18,9 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The links of the documentation, and those that the product prints. */
 class DocumentationTest {
-    /** Each link that a release prints in a message, an alert or a manifest. The list only grows. */
-    private static final Path PUBLISHED = Path.of("src/test/resources/manual/published-anchors.txt");
-
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([\\w-]+)\">");
@@ -39,20 +36,6 @@ class DocumentationTest {
     @Test
     void pagesReferencedInMessagesAndManifestsExist() throws IOException {
         assertThat(missing(printedLinks())).isEmpty();
-    }
-
-    /** A message prints a path in the repository, and an alert its address on GitHub. Neither leads to the site. */
-    @Test
-    void linksThatReleasesPrintStillExist() throws IOException {
-        Set<String> links = new TreeSet<>(Files.readAllLines(PUBLISHED));
-
-        assertThat(missing(links))
-                .as("what is gone. Add its new place to dev/site/redirects.txt, and run make crds")
-                .isEmpty();
-        if (Boolean.getBoolean("anchors.record")) {
-            links.addAll(printedLinks());
-            Files.write(PUBLISHED, links);
-        }
     }
 
     private static Set<String> printedLinks() throws IOException {
