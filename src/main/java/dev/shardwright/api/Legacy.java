@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.SOURCE)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.FIELD})
 public @interface Legacy {
-    /** The last release that makes this code necessary, by its name in dev/releases.md. */
+    /** The last release that makes this code necessary, by its name in docs/upgrade-notes.md. */
     String upTo();
 
     /** Whether new installations need the marked code too. A comment then says which case is for the earlier release. */

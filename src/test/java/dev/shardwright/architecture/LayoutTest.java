@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,16 +87,19 @@ class LayoutTest {
             } else {
                 assertThat(source.replaceAll("@Legacy[(]upTo = \"" + release + "\"", "")
                                 .lines())
-                        .as("%s names a release only in @Legacy, and only a recorded one", file)
+                        .as("%s names a release only in @Legacy, and only one of the upgrade notes", file)
                         .noneMatch(Pattern.compile(release + "|@Legacy[(]").asPredicate());
             }
         }
     }
 
+    /** The commits and tags that the upgrade notes name. */
     private static List<String> releases() throws IOException {
-        List<String> releases = Files.readAllLines(Path.of("src/test/resources/compatibility/releases.txt")).stream()
-                .filter(line -> line.startsWith("["))
-                .map(line -> line.substring(1, line.indexOf(']')))
+        List<String> releases = Pattern.compile("\\b(?=[a-f]*\\d)[0-9a-f]{7,8}\\b|\\bv\\d+[.]\\d+[.]\\d+")
+                .matcher(Files.readString(Path.of("docs/upgrade-notes.md")))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
                 .toList();
         assertThat(releases).isNotEmpty();
         return releases;

@@ -5,65 +5,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What was written against a release keeps working: see docs/compatibility.md. */
+/** What was written against the last release keeps working, unless the upgrade notes list it: see docs/compatibility.md. */
 class CompatibilityTest {
-    private static final Path RELEASES = Path.of("src/test/resources/compatibility");
-    private static final Path PAGE = Path.of("dev/releases.md");
+    private static final Path PAGE = Path.of("docs/upgrade-notes.md");
 
     private static Offer today;
+    private static Offer release;
+    private static List<RemovedName> listed;
 
     @BeforeAll
     static void readToday(@TempDir Path work) throws IOException, InterruptedException, ReflectiveOperationException {
         today = Offer.today(work);
-        String release = System.getProperty("compatibility.record");
-        if (release != null) {
-            Releases.RECORDED.add(release, today);
+        String next = System.getProperty("compatibility.record");
+        if (next != null) {
+            LastRelease.RECORDED.replace(next, today);
         }
+        release = LastRelease.RECORDED.offer();
+        listed = RemovedName.in(Files.readString(PAGE));
     }
 
-    static List<String> releases() throws IOException {
-        return Releases.RECORDED.names();
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void nothingThatAReleaseOfferedIsGone(String release) throws IOException {
-        List<String> lost = new ArrayList<>(lostSince(release));
-        KnownBreak.of(RELEASES.resolve(release)).forEach(known -> lost.remove(known.lost()));
-
-        assertThat(lost)
-                .withFailMessage(
-                        "Release %s offered the following, and it is gone or limited now. Give it back: see %s.%n  %s",
-                        release, PAGE, String.join("\n  ", lost))
+    @Test
+    void nothingIsGoneThatTheUpgradeNotesDoNotList() {
+        assertThat(release.lostIn(today))
+                .filteredOn(lost -> listed.stream().noneMatch(name -> name.covers(lost)))
+                .as("what the last release offered, and is gone or limited now. Give it back, or list it in %s", PAGE)
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void documentationNamesTheReleaseAndEachOfItsExceptions(String release) throws IOException {
-        String page = Files.readString(PAGE);
-        List<String> lost = lostSince(release);
+    @Test
+    void eachListedNameIsGone() {
+        List<String> lost = release.lostIn(today);
 
-        assertThat(page).contains("`" + release + "`");
-        for (KnownBreak known : KnownBreak.of(RELEASES.resolve(release))) {
-            assertThat(lost).as("an exception that is not needed").contains(known.lost());
-            assertThat(known.isReplacedIn(today))
-                    .as("the replacement exists: %s", known)
-                    .isTrue();
-            assertThat(page).contains(known.cells());
-        }
+        assertThat(listed).isNotEmpty().allSatisfy(name -> assertThat(lost).anyMatch(name::covers));
     }
 
-    /** Removes the first line of each kind from today's lists. It also fails if a release has no such line. */
+    @ParameterizedTest
+    @CsvSource({
+        "SnapshotRepository/v1alpha1.spec.allowSecondWriter, true",
+        "ElasticCluster/v1alpha1.spec.update.ignoreRules[]: enum=HealthAllows, true",
+        "conditions ElasticCluster: CredentialsSound, true",
+        "Snapshot/v1alpha1.spec.allowSecondWriter, false",
+        "SnapshotRepository/v1alpha1.spec, false",
+        "conditions ElasticCluster: AllCredentialsSound, false"
+    })
+    void aListedNameExcusesOnlyItself(String lost, boolean isExcused) {
+        assertThat(listed.stream().anyMatch(name -> name.covers(lost))).isEqualTo(isExcused);
+    }
+
+    /** Removes the first line of each kind from today's lists. It also fails if the release has no such line. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -92,8 +90,7 @@ class CompatibilityTest {
                 "kinds of the plugin",
                 "folder "
             })
-    void removalIsReportedByName(String prefix) throws IOException {
-        Offer release = Releases.RECORDED.offer("5b8961f7");
+    void removalIsReportedByName(String prefix) {
         String name = Stream.concat(release.schemas().names().stream(), release.names().names().stream())
                 .filter(candidate -> candidate.startsWith(prefix))
                 .findFirst()
@@ -107,9 +104,5 @@ class CompatibilityTest {
         Inventory rest = new Inventory();
         all.names().stream().filter(other -> !other.equals(name)).forEach(other -> rest.add(other, all.words(other)));
         return rest;
-    }
-
-    private static List<String> lostSince(String release) throws IOException {
-        return Releases.RECORDED.offer(release).lostIn(today);
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Checks that what a release has offered still exists: see docs/compatibility.md.
+ * Checks that what the last release has offered still exists: see docs/compatibility.md.
  *
  * <p>Begin at {@link CompatibilityTest}.
  */

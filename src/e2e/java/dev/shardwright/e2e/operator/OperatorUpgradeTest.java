@@ -2,7 +2,7 @@ package dev.shardwright.e2e.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.compatibility.Releases;
+import dev.shardwright.compatibility.LastRelease;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbs;
@@ -58,7 +58,7 @@ class OperatorUpgradeTest {
         local.require();
         operator.awaitReady();
         local.load(newer(folder), NEW_IMAGE);
-        String released = local.loadRelease(Releases.RECORDED.names().getLast());
+        String released = local.loadRelease(LastRelease.RECORDED.release());
         // An earlier operator need not understand what this one has stored.
         shared.discard();
         String image = operator.image();
