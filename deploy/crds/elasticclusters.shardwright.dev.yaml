@@ -1250,10 +1250,7 @@ spec:
                         \ and UpgradeBlocked for the check before an upgrade to another\
                         \ major version. This can make data unavailable, and can lose\
                         \ data of shards with a single copy. Remove the entries when\
-                        \ the change is done. The condition Overridden lists them.\
-                        \ Earlier names work too: HealthAllows for ClusterNotHealthy,\
-                        \ OtherCopiesStarted for OnlyCopyOfShard, DrainCanEnd for\
-                        \ NoRoomForShards, and ReplacementsJoined for ReplacementsNotJoined."
+                        \ the change is done. The condition Overridden lists them."
                       items:
                         enum:
                           - ClusterNotHealthy
@@ -1263,10 +1260,6 @@ spec:
                           - ShutdownInProgress
                           - SnapshotRunning
                           - UpgradeBlocked
-                          - DrainCanEnd
-                          - HealthAllows
-                          - OtherCopiesStarted
-                          - ReplacementsJoined
                         type: string
                       maxItems: 10
                       type: array

@@ -57,13 +57,6 @@ spec:
               description: "On which cluster the repository is registered, and where\
                 \ it stores snapshots."
               properties:
-                allowSecondWriter:
-                  description: "Deprecated: use succeeds. true: the cluster writes\
-                    \ although another cluster writes to the same storage location,\
-                    \ or has done so, which can damage all snapshots. It has no effect\
-                    \ on a cluster that has formed with restoreFrom, and opens the\
-                    \ Services of no new cluster. Default false."
-                  type: boolean
                 azure:
                   description: A container of Azure Blob Storage.
                   properties:
@@ -701,12 +694,6 @@ spec:
                     globalState:
                       description: Whether it has the global state.
                       type: boolean
-                    leftOut:
-                      description: No longer set. The result of the Restore names
-                        what it has left out.
-                      items:
-                        type: string
-                      type: array
                     message:
                       description: "Why none fits, or what to know about the choice."
                       type: string

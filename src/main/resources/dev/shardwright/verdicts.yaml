@@ -11,7 +11,7 @@
 
 # What an unset field means, if its CRD does not say so.
 defaults:
-  dryRun|paused|suspend|hibernate|readOnly|allowSecondWriter|allowDeletionWithoutSnapshot: false
+  dryRun|paused|suspend|hibernate|readOnly|allowDeletionWithoutSnapshot: false
   http.tls.disabled|networkPolicy.disabled|template.spec.(partial|ignoreUnavailable): false
   template.spec.includeGlobalState|snapshotBeforeUpgrade: true
   template.spec.indices: ["*"]
@@ -223,7 +223,7 @@ rules:
   - harmless: only adds
     edits:
       - {of: ElasticCluster|Kibana|ElasticUser|Snapshot|SnapshotSchedule|Migration, is: [added], unless: has(self.takeover)}
-      - {of: SnapshotRepository, is: [added], unless: self.allowSecondWriter}
+      - {of: SnapshotRepository, is: [added]}
       - {of: Restore, if: self != null}
       - {of: ClusterContent, field: clusterRef|external|deletionPolicy|existing, if: oldSelf == null}
       - {field: (lifecyclePolicies|ingestPipelines|componentTemplates|indices).NAME, is: [added], unless: edit.key.contains('@')}
@@ -271,7 +271,7 @@ rules:
       - {field: drill|requireSnapshot, is: [added]}
       - {field: drill.throwAwayCluster.(replicas|storage.size|resources.*)|drill.indices, is: [raised, extended]}
       - {field: "(template.spec.)?samples|update.minReadySeconds|snapshotBeforeUpgrade", is: [raised]}
-      - {field: allowDeletionWithoutSnapshot|allowSecondWriter|update.ignoreRules|template.spec.partial, is: [lowered, reduced]}
+      - {field: allowDeletionWithoutSnapshot|update.ignoreRules|template.spec.partial, is: [lowered, reduced]}
       - {field: update.maxUnavailable, is: [lowered], unless: edit.value == 0}
       - {field: update.trial, if: edit.value == 'Required' || edit.old == 'Never'}
       - {field: update.snapshotBeforeUpgrade|requireSnapshot.proof, if: edit.value == true || edit.old == false}

@@ -12,8 +12,6 @@ public enum ConditionType {
     Stalled,
     /** Certificates, secure settings, roles and the license are in order. The condition exists only while they are not. */
     CredentialsValid,
-    /** The earlier name of CredentialsValid. Both conditions exist together, with the same reason and message. */
-    CredentialsSound,
     /** The disks will soon be too small. The condition exists only while this is so. */
     CapacityAtRisk,
     /** Rules are ignored. The condition exists only while they are. */

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 
 /**
  * Rules that a user can ignore. They protect availability, and sometimes a problem can only be solved without them.
- * An alias is an earlier name, which the CRD accepts too.
+ *
+ * <p>The CRD refuses the aliases. They are read because the API server keeps a removed value in a stored spec, and a
+ * cluster with an unreadable spec is not reconciled.
  */
+@Legacy(upTo = "2330dbb3", partly = true)
 public enum OverridableRule {
     /** Restarts wait until the cluster is green. */
     @JsonAlias("HealthAllows")

@@ -37,9 +37,7 @@ public record Update(
                 "Rules of the plan to ignore (the names in status.plan[].blockedBy), and UpgradeBlocked for the check"
                         + " before an upgrade to another major version. This can make data"
                         + " unavailable, and can lose data of shards with a single copy. Remove the entries when"
-                        + " the change is done. The condition Overridden lists them. Earlier names work too: HealthAllows"
-                        + " for ClusterNotHealthy, OtherCopiesStarted for OnlyCopyOfShard, DrainCanEnd for"
-                        + " NoRoomForShards, and ReplacementsJoined for ReplacementsNotJoined.")
+                        + " the change is done. The condition Overridden lists them.")
         List<OverridableRule> ignoreRules,
 
         @Reported

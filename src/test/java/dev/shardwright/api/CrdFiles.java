@@ -1,6 +1,5 @@
 package dev.shardwright.api;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -121,7 +120,6 @@ final class CrdFiles {
                 .remove("spec.nodePools[].service", "pools")
                 .withoutDefault("spec.nodePools[].service.type")
                 .maxItemLength("spec.takeover.seedHosts", LONGEST_HOST)
-                .moreItemValues("spec.update.ignoreRules", aliases(OverridableRule.class))
                 .listMap("status.plan", "node")
                 .listMap("status.autoscaling", "pool")
                 .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
@@ -131,15 +129,6 @@ final class CrdFiles {
                 .maxValueLength("spec.metadata.labels", LONGEST_LABEL)
                 .maxProperties("spec.metadata.annotations", MOST_LABELS);
         resources(schema, "spec.nodePools[].resources");
-    }
-
-    /** The generator leaves out the aliases of enum constants. */
-    private static List<String> aliases(Class<? extends Enum<?>> type) {
-        return Stream.of(type.getFields())
-                .flatMap(constant -> Stream.ofNullable(constant.getAnnotation(JsonAlias.class)))
-                .flatMap(alias -> Stream.of(alias.value()))
-                .sorted()
-                .toList();
     }
 
     private static void finishElasticUser(SchemaEditor schema) {

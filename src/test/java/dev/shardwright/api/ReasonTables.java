@@ -25,9 +25,7 @@ final class ReasonTables {
     static Map<String, String> all() {
         Map<String, String> tables = new LinkedHashMap<>();
         for (ConditionType type : ConditionType.values()) {
-            if (type != ConditionType.CredentialsSound) {
-                tables.put(type.name(), table(type));
-            }
+            tables.put(type.name(), table(type));
         }
         for (SnapshotReason.Of condition : SnapshotReason.Of.values()) {
             tables.put("snapshots: " + condition, table(condition));

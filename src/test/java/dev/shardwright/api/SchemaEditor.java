@@ -88,13 +88,6 @@ final class SchemaEditor {
         return this;
     }
 
-    /** Allows more values in a list of enum constants. */
-    SchemaEditor moreItemValues(String path, List<String> values) {
-        ArrayNode allowed = (ArrayNode) at(path).at("/items/enum");
-        values.forEach(allowed::add);
-        return this;
-    }
-
     SchemaEditor maxItemLength(String path, int length) {
         ((ObjectNode) at(path).get("items")).put("maxLength", length);
         return this;

@@ -50,9 +50,6 @@ public record RecoveryChoice(
                 "The sizes that autoscaled pools had at that snapshot. They get them before the restore.")
         List<PoolSize> poolSizes,
 
-        @JsonPropertyDescription("No longer set. The result of the Restore names what it has left out.")
-        List<String> leftOut,
-
         @JsonPropertyDescription("The snapshots before it, each with its end.")
         List<String> alternatives,
 
@@ -65,7 +62,6 @@ public record RecoveryChoice(
         featureStates = Copies.of(featureStates);
         counted = Boolean.TRUE.equals(counted);
         poolSizes = Copies.of(poolSizes);
-        leftOut = Copies.of(leftOut);
         alternatives = Copies.of(alternatives);
     }
 

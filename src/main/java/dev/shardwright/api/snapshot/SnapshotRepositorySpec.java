@@ -87,13 +87,6 @@ public record SnapshotRepositorySpec(
         Map<String, String> settings,
 
         @Reported
-        @JsonPropertyDescription(
-                "Deprecated: use succeeds. true: the cluster writes although another cluster writes to the same"
-                        + " storage location, or has done so, which can damage all snapshots. It has no effect on a cluster"
-                        + " that has formed with restoreFrom, and opens the Services of no new cluster. Default false.")
-        Boolean allowSecondWriter,
-
-        @Reported
         @Size(min = 1, max = 64)
         @JsonPropertyDescription(
                 "Names the cluster that has written here last, and will never run again. This cluster then writes in"
@@ -115,7 +108,6 @@ public record SnapshotRepositorySpec(
     public SnapshotRepositorySpec {
         readOnly = Boolean.TRUE.equals(readOnly);
         settings = Copies.of(settings);
-        allowSecondWriter = Boolean.TRUE.equals(allowSecondWriter);
         deletionPolicy = deletionPolicy == null ? RepositoryDeletion.Retain : deletionPolicy;
     }
 
@@ -128,21 +120,8 @@ public record SnapshotRepositorySpec(
             FsLocation fs,
             Boolean readOnly,
             Map<String, String> settings,
-            Boolean allowSecondWriter,
             RepositoryDeletion deletionPolicy) {
-        this(
-                clusterRef,
-                external,
-                name,
-                s3,
-                fs,
-                null,
-                null,
-                readOnly,
-                settings,
-                allowSecondWriter,
-                null,
-                deletionPolicy);
+        this(clusterRef, external, name, s3, fs, null, null, readOnly, settings, null, deletionPolicy);
     }
 
     /** What happens to the registration in Elasticsearch when the resource is deleted. Snapshots are always kept. */

@@ -110,10 +110,8 @@ public final class ClusterStatusFactory {
         List<Problem> warnings = report.credentials().warnings();
         if (!warnings.isEmpty()) {
             String message = warnings.stream().map(Problem::message).collect(joining("; "));
-            for (ConditionType type : List.of(ConditionType.CredentialsValid, ConditionType.CredentialsSound)) {
-                conditions.add(
-                        ClusterConditions.of(report, type, warnings.getFirst().reason(), message));
-            }
+            conditions.add(ClusterConditions.of(
+                    report, ConditionType.CredentialsValid, warnings.getFirst().reason(), message));
         }
         UpgradeRule.requested(report.cluster(), report.seen())
                 .map(result ->

@@ -110,7 +110,6 @@ public record ChildResources(Migration migration) {
                 place.fs() == null ? null : fs(place.fs(), side),
                 readOnly,
                 place.settings(),
-                false,
                 RepositoryDeletion.Deregister));
         return repository;
     }

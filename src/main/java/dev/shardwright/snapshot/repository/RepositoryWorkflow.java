@@ -330,7 +330,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         run.write(run.resource().getStatus().toBuilder()
                 .earlier(earlier.orElse(null))
                 .build());
-        if (earlier.isPresent() && !earlier.get().succeeded() && access == RepositoryAccess.WRITER) {
+        if (earlier.isPresent() && !earlier.get().succeeded()) {
             retry = RepositoryStatusFactory.VERIFICATION_PERIOD;
             throw new FailedException(
                     SnapshotReason.SecondWriter,
@@ -341,7 +341,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                             + succession.orElseThrow().refusal(catalog, earlier.get()));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
-        if (!unknown.isEmpty() && access == RepositoryAccess.WRITER) {
+        if (!unknown.isEmpty()) {
             throw new FailedException(SnapshotReason.NotVerified, Succession.unknownWriter(unknown));
         }
     }

@@ -289,7 +289,6 @@ class CredentialsTest extends OperatorTest {
                 new FsLocation("/snap/" + name),
                 false,
                 Map.of(),
-                false,
                 null));
         client.resource(repository).create();
     }

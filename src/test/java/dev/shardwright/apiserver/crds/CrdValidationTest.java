@@ -120,9 +120,8 @@ class CrdValidationTest {
                         "no hot tier, because only the operator knows whether a cluster is new",
                         "nodePools: [{name: all, replicas: 1, roles: [master, data_content], storage: {size: 1Gi}}]"),
                 new Create(
-                        "earlier and current names of rules",
-                        "update: {ignoreRules: [HealthAllows, DrainCanEnd, OtherCopiesStarted, ReplacementsJoined,"
-                                + " ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined,"
+                        "names of rules",
+                        "update: {ignoreRules: [ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined,"
                                 + " UpgradeBlocked]}"),
                 new Create("own certificate", "http: {tls: {secretName: mine, disabled: false}}"),
                 new Create(

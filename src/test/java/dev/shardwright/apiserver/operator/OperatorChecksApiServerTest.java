@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.apiserver.Controllers;
-import dev.shardwright.apiserver.RawResources;
 import dev.shardwright.base.kubernetes.apply.ClientKubernetesApi;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -78,17 +77,6 @@ class OperatorChecksApiServerTest extends OperatorTest {
                 .build());
         create("es", VALID);
         patiently().untilAsserted(() -> assertThat(children("es")).anyMatch(StatefulSet.class::isInstance));
-    }
-
-    @Test
-    void earlierNamesOfRulesAreReportedAsTheCurrentOnes() {
-        String update = "update: {ignoreRules: [HealthAllows, ClusterNotHealthy, DrainCanEnd, OtherCopiesStarted,"
-                + " ReplacementsJoined]}";
-        RawResources.Answer answer = new RawResources(client, namespace).create("ElasticCluster", "es", VALID + update);
-        assertThat(answer.isAccepted()).as(answer.body()).isTrue();
-        patiently().untilAsserted(() -> assertThat(messages("Overridden"))
-                .anyMatch(m -> m.contains(
-                        "rules: ClusterNotHealthy, NoRoomForShards, OnlyCopyOfShard, ReplacementsNotJoined.")));
     }
 
     private List<String> messages(String type) {

@@ -156,7 +156,7 @@ class ManifestMistakesTest {
                                 "update: {ignoreRules: [ClusterNotHealthy]}")
                         .replaceAll("replicas: .", "replicas: 1")
                         .replace("{limits: {memory: 16Gi}}", "{requests: {memory: 5Gi}, limits: {memory: 6Gi}}")
-                + REPOSITORY.replace("clusterRef:", "allowSecondWriter: true, clusterRef:")
+                + REPOSITORY
                 + resource("SnapshotSchedule", "s", TEMPLATE + "schedule: '0 2 * * *'")
                 + resource(
                         "IndexLifecycle",

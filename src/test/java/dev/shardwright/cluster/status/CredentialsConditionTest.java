@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class CredentialsConditionTest {
     @Test
-    void warningHasBothReleasedNamesAndOneEvent() {
+    void warningHasOneConditionAndOneEvent() {
         ElasticCluster cluster = Fixtures.formed(Fixtures.cluster());
         Observation seen = World.settled(cluster).observe();
         Plan plan = Planner.plan(cluster, seen, NOW);
@@ -56,7 +56,7 @@ class CredentialsConditionTest {
 
         assertThat(lost)
                 .map(condition -> condition.getType() + "=" + condition.getStatus())
-                .containsExactly("CredentialsValid=False", "CredentialsSound=False");
+                .containsExactly("CredentialsValid=False");
         assertThat(Reports.events(List.of(), lost)).map(Condition::getType).containsExactly("CredentialsValid");
     }
 }

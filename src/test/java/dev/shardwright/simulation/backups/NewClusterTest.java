@@ -184,11 +184,10 @@ class NewClusterTest {
         assertThat(repository.ready().getReason()).isEqualTo("Verified");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"succeeds: an-earlier-one", "allowSecondWriter: true"})
-    void noOtherFieldAnswers(String field) {
+    @Test
+    void successionOfAnotherClusterIsNoAnswer() {
         startAndAsk();
-        editRepository(field);
+        editRepository("succeeds: an-earlier-one");
         assertThat(question()).contains("another cluster");
     }
 

@@ -20,41 +20,40 @@ public record Repositories(
         S3Location s3,
         boolean readOnly,
         Map<String, String> settings,
-        boolean allowed,
         int age) {
     public static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
 
     /** On the ElasticCluster es, in the folder /snap. */
     public static Repositories repo(String name) {
-        return new Repositories("ns", name, false, null, null, false, Map.of(), false, 0);
+        return new Repositories("ns", name, false, null, null, false, Map.of(), 0);
     }
 
     public Repositories outside(boolean is) {
-        return new Repositories(namespace, name, is, called, s3, readOnly, settings, allowed, age);
+        return new Repositories(namespace, name, is, called, s3, readOnly, settings, age);
     }
 
     public Repositories in(String where) {
-        return new Repositories(where, name, outside, called, s3, readOnly, settings, allowed, age);
+        return new Repositories(where, name, outside, called, s3, readOnly, settings, age);
     }
 
     public Repositories called(String what) {
-        return new Repositories(namespace, name, outside, what, s3, readOnly, settings, allowed, age);
+        return new Repositories(namespace, name, outside, what, s3, readOnly, settings, age);
     }
 
     public Repositories s3(S3Location where) {
-        return new Repositories(namespace, name, outside, called, where, readOnly, settings, allowed, age);
+        return new Repositories(namespace, name, outside, called, where, readOnly, settings, age);
     }
 
     public Repositories readOnly(boolean is) {
-        return new Repositories(namespace, name, outside, called, s3, is, settings, allowed, age);
+        return new Repositories(namespace, name, outside, called, s3, is, settings, age);
     }
 
     public Repositories settings(Map<String, String> all) {
-        return new Repositories(namespace, name, outside, called, s3, readOnly, all, allowed, age);
+        return new Repositories(namespace, name, outside, called, s3, readOnly, all, age);
     }
 
     public Repositories age(int seconds) {
-        return new Repositories(namespace, name, outside, called, s3, readOnly, settings, allowed, seconds);
+        return new Repositories(namespace, name, outside, called, s3, readOnly, settings, seconds);
     }
 
     public static S3Location bucket(String endpoint, String path, String client, S3Credentials credentials) {
@@ -65,8 +64,8 @@ public record Repositories(
     static SnapshotRepository existing(String name) {
         SnapshotRepository resource = repo(name).outside(true).build();
         SnapshotRepositorySpec spec = resource.getSpec();
-        resource.setSpec(new SnapshotRepositorySpec(
-                null, spec.external(), null, null, null, null, null, null, spec.deletionPolicy()));
+        resource.setSpec(
+                new SnapshotRepositorySpec(null, spec.external(), null, null, null, null, null, spec.deletionPolicy()));
         return resource;
     }
 
@@ -87,7 +86,6 @@ public record Repositories(
                 s3 == null ? new FsLocation("/snap") : null,
                 readOnly,
                 settings,
-                allowed,
                 null));
         return resource;
     }

@@ -55,9 +55,7 @@ class UnreadableSnapshotsTest {
         assertThat(lost.choice("").snapshot()).isNull();
 
         afterTheRecovery();
-        assertThat(lost.world.ready().getMessage())
-                .contains("which cluster has written here last", "another path")
-                .doesNotContain("allowSecondWriter");
+        assertThat(lost.world.ready().getMessage()).contains("which cluster has written here last", "another path");
         assertThat(lost.world.registered.get("backups").settings()).containsKey("readonly");
     }
 

@@ -8,7 +8,6 @@ import dev.shardwright.api.Placement;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
-import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.cli.preview.PreviewFinding;
@@ -62,10 +61,6 @@ public enum Checklist {
                     (cluster, all) -> cluster.getSpec().restoreFrom() == null
                             && !schedules(cluster, all).isEmpty(),
                     "spec.restoreFrom: after the loss of its volumes, the cluster would stay closed until you add it. Name its repository")),
-    SecondWriterAllowed((resource, all) -> resource instanceof SnapshotRepository repository
-                    && repository.getSpec().allowSecondWriter()
-            ? List.of("spec.allowSecondWriter: an empty or a second cluster can also write there. Remove it")
-            : List.of()),
     DeletionWithoutSnapshot(deletion(
             IndexLifecycleSpec::allowDeletionWithoutSnapshot,
             "spec.allowDeletionWithoutSnapshot: deleted indices cannot be restored. Use requireSnapshot")),

@@ -1,7 +1,6 @@
 package dev.shardwright.cluster.plan.volumes;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.kubernetes.Labels;
@@ -25,10 +24,6 @@ import java.util.Optional;
  * not delete it. From then on, {@code DeletedVolumes} decides, and the annotation ends with the claim.
  */
 public final class RequestedVolumeRule {
-    /** The kubectl plugin of earlier releases waits for a message with this start. */
-    @Legacy(upTo = "511e860a", partly = true)
-    private static final String DRAINED = "Drained: ";
-
     private static final String REQUESTED = "ReplaceVolume: ";
 
     private RequestedVolumeRule() {}
@@ -98,7 +93,7 @@ public final class RequestedVolumeRule {
         }
         return VolumeReplacement.drained(
                 node,
-                DRAINED + "other nodes have all of its data. To give it a new volume: "
+                REQUESTED + "other nodes have all of its data. To give it a new volume: "
                         + s.commands().kubectl("delete pvc --wait=false " + claim) + cancel);
     }
 }

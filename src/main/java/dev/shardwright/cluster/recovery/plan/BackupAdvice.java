@@ -53,13 +53,14 @@ public final class BackupAdvice {
         boolean isRefused = Conditions.find(repository, "Ready")
                 .filter(SnapshotReason.SecondWriter::isOf)
                 .isPresent();
-        if (earlier.restored()) {
-            return isRefused ? Optional.of("this cluster takes no snapshots yet: see " + name) : Optional.empty();
+        if (!isRefused) {
+            return Optional.empty();
         }
-        return isRefused || repository.getSpec().allowSecondWriter()
-                ? Optional.of("this cluster is new, and " + name + " has " + earlier.describe()
-                        + ". If it replaces that one, a restore comes first: docs/disaster-recovery.md")
-                : Optional.empty();
+        return Optional.of(
+                earlier.restored()
+                        ? "this cluster takes no snapshots yet: see " + name
+                        : "this cluster is new, and " + name + " has " + earlier.describe()
+                                + ". If it replaces that one, a restore comes first: docs/disaster-recovery.md");
     }
 
     private static Optional<String> forNextTime(RestoreFrom from, List<SnapshotRepository> repositories) {

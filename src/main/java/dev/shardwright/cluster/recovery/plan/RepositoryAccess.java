@@ -12,20 +12,12 @@ public enum RepositoryAccess {
     RECOVERY_ONLY,
     READ_ONLY,
     /** The cluster writes if no other cluster does, or as the successor of that one. */
-    WRITER,
-    /**
-     * The cluster writes although another one does. A cluster that has recovered never gets this access, because it can
-     * be a rehearsal with the same manifests.
-     */
-    SECOND_WRITER;
+    WRITER;
 
     public static RepositoryAccess of(SnapshotRepositorySpec spec, RecoveryState recovery) {
         if (recovery.isOpen()) {
             return RECOVERY_ONLY;
         }
-        if (spec.readOnly()) {
-            return READ_ONLY;
-        }
-        return spec.allowSecondWriter() && recovery.from().isEmpty() ? SECOND_WRITER : WRITER;
+        return spec.readOnly() ? READ_ONLY : WRITER;
     }
 }

@@ -115,7 +115,6 @@ public final class ClusterEvents {
             case Bootstrapped, CredentialsValid, CapacityAtRisk, Overridden -> true;
             case Upgradeable -> !condition.getStatus().equals("Unknown");
             case Reconciling -> ConditionReason.DiffersFromSpec.isOf(condition);
-            case CredentialsSound -> false;
         };
     }
 
@@ -125,7 +124,7 @@ public final class ClusterEvents {
                 switch (ConditionType.valueOf(condition.getType())) {
                     case Stalled, CapacityAtRisk, Overridden -> isTrue;
                     case Ready -> !isTrue && !isRequested(condition, status);
-                    case CredentialsValid, CredentialsSound, Reconciling, Upgradeable -> !isTrue;
+                    case CredentialsValid, Reconciling, Upgradeable -> !isTrue;
                     case Bootstrapped -> false;
                 };
         return bad ? EventWriter.Type.Warning : EventWriter.Type.Normal;

@@ -39,8 +39,6 @@ public record RepositoryStatusFactory(
 
     public static final String READY = "Ready";
     private static final String RESTORING = "the repository is only read until its new cluster serves clients";
-    private static final String SECOND_WRITER =
-            ". Warning: with allowSecondWriter, an empty or a second cluster also writes here. Remove it";
     private static final Set<SnapshotReason> STEPS = Set.of(
             SnapshotReason.ReadingRegistration,
             SnapshotReason.CheckingLocation,
@@ -108,12 +106,7 @@ public record RepositoryStatusFactory(
         Condition ready = ready().orElseThrow();
         String found = resource.getStatus().verifiedMessage();
         boolean showsCheck = found != null && RepositoryReadiness.isVerified(resource);
-        return with(ready.getStatus(), ready::getReason, showsCheck ? found + warning() : ready.getMessage());
-    }
-
-    /** The warning follows the spec, also between two checks. */
-    private String warning() {
-        return resource.getSpec().allowSecondWriter() ? SECOND_WRITER : "";
+        return with(ready.getStatus(), ready::getReason, showsCheck ? found : ready.getMessage());
     }
 
     /**
@@ -165,8 +158,8 @@ public record RepositoryStatusFactory(
                 .ownRegistrations(own.digests())
                 .conditions(
                         notDurable.isPresent()
-                                ? conditions("False", SnapshotReason.StorageNotDurable, message + warning(), doubt)
-                                : conditions("True", SnapshotReason.Verified, message + warning(), doubt))
+                                ? conditions("False", SnapshotReason.StorageNotDurable, message, doubt)
+                                : conditions("True", SnapshotReason.Verified, message, doubt))
                 .build();
     }
 

@@ -58,7 +58,6 @@ record TemporaryRepository(SnapshotRepository model, List<SnapshotRepository> re
                 spec.azure() == null ? null : azure(spec.azure(), client, pods),
                 true,
                 spec.settings(),
-                false,
                 null,
                 SnapshotRepositorySpec.RepositoryDeletion.Retain);
     }

@@ -43,7 +43,7 @@ class RequestedVolumeRuleTest {
     @Test
     void isDrainedOnlyWithoutShardsAndWithTheFilter() {
         assertThat(drained().node(NODE).message())
-                .startsWith("Drained: ")
+                .startsWith("ReplaceVolume: other nodes have all of its data")
                 .contains("kubectl delete pvc --wait=false data-es-data-0");
         assertThat(drained().node(NODE).toStatus().drained()).isTrue();
         assertThat(drained().plan().actions()).isEmpty();
@@ -95,7 +95,7 @@ class RequestedVolumeRuleTest {
         assertThat(request(Scene.running("master 3 master", "data 2 data"), "es-master-0")
                         .node("es-master-0")
                         .message())
-                .startsWith("Drained: ");
+                .startsWith("ReplaceVolume: other nodes have all of its data");
     }
 
     @Test

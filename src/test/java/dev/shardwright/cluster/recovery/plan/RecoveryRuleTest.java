@@ -121,8 +121,8 @@ class RecoveryRuleTest {
     }
 
     @Test
-    void restoreAsksForAllDataWhateverAnEarlierChoiceLeftOut() {
-        assertThat(next(repository(false, "ClusterRestoring", FOUND + ", leftOut: [audit]"))
+    void restoreAsksForAllData() {
+        assertThat(next(repository(false, "ClusterRestoring", FOUND))
                         .create()
                         .orElseThrow()
                         .getSpec()

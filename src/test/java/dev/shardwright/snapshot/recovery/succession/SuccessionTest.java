@@ -10,8 +10,6 @@ import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.integrity.RepositoryReadiness;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
-import dev.shardwright.fakes.MessageScrambler;
-import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.LostCluster;
 import dev.shardwright.snapshot.repository.RepositoryWorld;
@@ -67,8 +65,7 @@ class SuccessionTest {
         "here, false, '', false",
         "there, true, '', false",
         "there, true, 'succeeds: lost', true",
-        "there, true, 'succeeds: first', false",
-        "there, true, 'allowSecondWriter: true', false"
+        "there, true, 'succeeds: first', false"
     })
     void writesOnlyAsSuccessorOfTheLastWriter(String home, boolean isRestored, String field, boolean writes) {
         taken("a", 1, "first", "here", 2);
@@ -93,12 +90,7 @@ class SuccessionTest {
         assertThat(world.ready().getMessage())
                 .contains("2 snapshots", "2026-01-01T02:00:00Z", "a restore comes first", "\"succeeds\":\"lost\"");
         assertThat(RepositoryReadiness.readBlocker(world.resource)).isEmpty();
-
-        spec("allowSecondWriter: true");
-        world.reconcile();
-        assertThat(writes()).isTrue();
-        assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
-        assertThat(world.resource.getStatus().earlier().succeeded()).isFalse();
+        assertThat(writes()).isFalse();
     }
 
     private void recoveredFrom(FakeSnapshot snapshot, boolean allIndices) {
@@ -229,19 +221,6 @@ class SuccessionTest {
         world.restartOperator();
         assertThat(predecessor()).isNull();
         assertThat(writes()).isTrue();
-    }
-
-    @Test
-    void warningFollowsTheSpecWhateverTheStoredMessage() {
-        spec("allowSecondWriter: true");
-        world.reconcile();
-        assertThat(world.ready().getMessage()).containsOnlyOnce("Warning");
-        world.resource.setStatus(MessageScrambler.scramble(world.resource.getStatus()));
-
-        spec("");
-        world.reconcile();
-
-        assertThat(StoredMessages.readable(world.ready().getMessage())).doesNotContain("Warning");
     }
 
     @Test

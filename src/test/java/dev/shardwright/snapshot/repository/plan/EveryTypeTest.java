@@ -210,8 +210,12 @@ class EveryTypeTest {
         world.kubernetes.clusterUuid = Optional.of("new cluster");
         assertThat(after(Duration.ofSeconds(1))).isEqualTo("False SecondWriter");
         assertThat(world.changes()).containsExactly("putReadOnly");
-        world.resource.setSpec(
-                resource("r", 0, type.at("p") + "allowSecondWriter: true").getSpec());
+        world.resource.setSpec(resource(
+                        "r",
+                        0,
+                        type.at("p") + "succeeds: "
+                                + world.resource.getStatus().earlier().writer())
+                .getSpec());
         assertThat(after(Duration.ZERO)).isEqualTo("True Verified");
     }
 
@@ -254,9 +258,8 @@ class EveryTypeTest {
 
     @ParameterizedTest
     @EnumSource
-    void readersAndAllowedWritersAreNotRefused(Type type) {
-        for (String[] pair :
-                new String[][] {{"readOnly: true", ""}, {"", "readOnly: true"}, {"allowSecondWriter: true", ""}}) {
+    void readersAreNotRefused(Type type) {
+        for (String[] pair : new String[][] {{"readOnly: true", ""}, {"", "readOnly: true"}}) {
             world = world("r", 0, type, "p", pair[0]);
             world.others.add(older(type, "p", pair[1]));
             assertThat(after(Duration.ZERO)).isEqualTo("True Verified");

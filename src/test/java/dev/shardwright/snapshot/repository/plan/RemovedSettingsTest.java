@@ -112,7 +112,6 @@ class RemovedSettingsTest {
                 null,
                 wanted.readOnly(),
                 wanted.settings(),
-                false,
                 null));
         world.reconcile();
     }

@@ -1,0 +1,30 @@
+# Resources in the format of the CRDs of 04fea0f7, with each name that it had and that is removed now. Never edit a line.
+apiVersion: shardwright.dev/v1alpha1
+kind: ElasticCluster
+metadata: {name: es}
+spec:
+  version: 8.19.21
+  update: {ignoreRules: [HealthAllows, ClusterNotHealthy, OtherCopiesStarted, DrainCanEnd, ReplacementsJoined]}
+  nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
+status:
+  observedGeneration: 1
+  conditions:
+  - {type: Stalled, status: "False", reason: NoActionNeeded, message: "a line", lastTransitionTime: "2025-01-02T00:00:00Z", observedGeneration: 1}
+  - {type: CredentialsValid, status: "False", reason: AuthorityLost, message: "a line", lastTransitionTime: "2025-01-02T00:00:00Z", observedGeneration: 1}
+  - {type: CredentialsSound, status: "False", reason: AuthorityLost, message: "a line", lastTransitionTime: "2025-01-02T00:00:00Z", observedGeneration: 1}
+---
+apiVersion: shardwright.dev/v1alpha1
+kind: SnapshotRepository
+metadata: {name: backups, finalizers: [shardwright.dev/repository]}
+spec: {clusterRef: {name: es}, fs: {location: /snap}, allowSecondWriter: true}
+status:
+  observedGeneration: 1
+  cluster: es
+  repository: backups
+  type: fs
+  verifiedAt: "2025-01-02T00:00:00Z"
+  verifiedNodes: 2
+  earlier: {foundBy: new, count: 2, newest: "2025-01-01T02:00:00Z", writer: lost, restored: true, succeeded: false}
+  recovery: {snapshot: nightly-20250101-020000-0123abcd, leftOut: [audit]}
+  conditions:
+  - {type: Ready, status: "True", reason: Verified, message: "2 nodes have written to it and read from it. Warning: with allowSecondWriter, an empty or a second cluster also writes here. Remove it", lastTransitionTime: "2025-01-02T00:00:00Z", observedGeneration: 1}
