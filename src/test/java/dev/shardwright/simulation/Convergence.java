@@ -164,8 +164,8 @@ public final class Convergence {
         addIf(settings.containsKey(ClusterSettings.DRAIN_KEY), "left over: " + settings);
         addIf(!es.routing().shutdowns().isEmpty(), "left over: " + es.routing().shutdowns());
         addIf(
-                !es.routing().allocation().search().temporary().isEmpty(),
-                "left over: " + es.routing().allocation().search().temporary());
+                !es.routing().allocation().search().all().isEmpty(),
+                "left over: " + es.routing().allocation().search().all());
         List<String> exclusions =
                 es.votes().exclusions().stream().map(VotingExclusion::nodeName).toList();
         addIf(

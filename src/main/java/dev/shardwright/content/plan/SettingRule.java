@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.content.ContentReason;
@@ -46,7 +47,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
             return Decision.unchanged(Optional.of(ignored))
                     .withProblem(new Difference("this setting", value, stored.get(), false).notApplied(id));
         }
-        boolean isForeign = stored.isPresent() && before.isEmpty();
+        boolean isForeign = stored.isPresent() && before.isEmpty() && !isOfRestart(id, observed.in(Section.Settings));
         Optional<ObjectFinding> refusal = isForeign ? owners.refusal(id, Optional.empty()) : Optional.empty();
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
@@ -69,10 +70,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
 
     /** Somebody may need the transient setting during an incident, so it is not reset. */
     private Decision unlessShadowed(ObjectId id, JsonNode value, Decision decision) {
-        // The operator removes its setting for a restart as soon as it sees the value of a user.
-        Optional<String> mark = Optional.ofNullable(observed.temporary().get(PartialResults.MARK))
-                .map(JsonNode::asText);
-        if (PartialResults.listedIn(mark).contains(id.name())) {
+        if (isOfRestart(id, observed.temporary())) {
             return decision;
         }
         return observed.temporary().containsKey(id.name()) && !Bodies.hasSetting(observed.temporary(), id.name(), value)
@@ -82,5 +80,11 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                         "a transient setting has another value, and takes precedence: set it to null in"
                                 + " PUT _cluster/settings"))
                 : decision;
+    }
+
+    /** The operator removes its setting for a restart as soon as it sees the value of a user. */
+    private static boolean isOfRestart(ObjectId id, Map<String, JsonNode> settings) {
+        return PartialResults.listedIn(Optional.ofNullable(settings.get(PartialResults.MARK)).map(JsonNode::asText))
+                .contains(id.name());
     }
 }

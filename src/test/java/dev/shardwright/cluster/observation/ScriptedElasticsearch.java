@@ -220,7 +220,7 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
         return change("turnOffPartialResults", () -> {});
     }
 

@@ -6,34 +6,41 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The transient settings about partial search results. */
+/** The cluster settings about partial search results. */
 public final class SearchSettings {
     private final Map<String, String> temporary = new TreeMap<>();
+    private final Map<String, String> persistent = new TreeMap<>();
 
     public Map<String, String> temporary() {
         return temporary;
     }
 
-    public boolean allowsPartialResults() {
-        return !"false".equals(temporary.get(PartialResults.SEARCH));
+    /** The values that count. */
+    public Map<String, String> all() {
+        Map<String, String> all = new TreeMap<>(persistent);
+        all.putAll(temporary);
+        return all;
     }
 
-    void turnOff(Set<String> settings, Set<String> released) {
-        temporary.keySet().removeAll(released);
-        temporary.remove(PartialResults.MARK);
-        settings.forEach(key -> temporary.put(key, "false"));
+    public boolean allowsPartialResults() {
+        return !"false".equals(all().get(PartialResults.SEARCH));
+    }
+
+    void turnOff(Set<String> settings, Set<String> released, boolean isPersistent) {
+        Map<String, String> values = isPersistent ? persistent : temporary;
+        values.keySet().removeAll(released);
+        values.remove(PartialResults.MARK);
+        settings.forEach(key -> values.put(key, "false"));
         if (!settings.isEmpty()) {
-            temporary.put(PartialResults.MARK, String.join(",", settings));
+            values.put(PartialResults.MARK, String.join(",", settings));
         }
     }
 
     PartialResults answer() {
         return PartialResults.of(
-                new FlatSettings(Map.of()),
+                new FlatSettings(Map.copyOf(persistent)),
                 new FlatSettings(Map.copyOf(temporary)),
                 new FlatSettings(
-                        temporary.containsKey(PartialResults.SEARCH)
-                                ? Map.of()
-                                : Map.of(PartialResults.SEARCH, "true")));
+                        all().containsKey(PartialResults.SEARCH) ? Map.of() : Map.of(PartialResults.SEARCH, "true")));
     }
 }

@@ -343,9 +343,9 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
         return change("partial results off " + settings, () -> {
-            cluster.routing().allocation().search().turnOff(settings, released);
+            cluster.routing().allocation().search().turnOff(settings, released, persistent);
             return true;
         });
     }

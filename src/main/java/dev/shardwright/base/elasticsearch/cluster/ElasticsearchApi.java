@@ -86,8 +86,8 @@ public interface ElasticsearchApi extends StateApi {
     /** Sets the awareness attributes as a transient setting. An empty list removes it. */
     Reply<Outcome<Done>> setAwareness(List<String> attributes);
 
-    /** Sets these transient settings to false, marks exactly these as the operator's, and removes the released ones. */
-    Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released);
+    /** Sets these settings to false, marks exactly these as the operator's, and removes the released ones. */
+    Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent);
 
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
     Reply<Outcome<Done>> excludeFromVoting(String nodeName);

@@ -248,7 +248,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released) {
+    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
         Map<String, JsonData> values = new TreeMap<>();
         released.forEach(key -> values.put(key, JsonData.of(JsonValue.NULL)));
         settings.forEach(key -> values.put(key, JsonData.of("false")));
@@ -256,7 +256,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
                 PartialResults.MARK,
                 JsonData.of(settings.isEmpty() ? JsonValue.NULL : String.join(",", new TreeSet<>(settings))));
         return change(Request.confirmed(Map.of("master_timeout", "2s", "timeout", "2s"), es -> es.cluster()
-                .putSettings(request -> request.transient_(values))
+                .putSettings(request -> persistent ? request.persistent(values) : request.transient_(values))
                 .acknowledged()));
     }
 

@@ -11,14 +11,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The settings that let a search succeed without some of its shards. The operator turns them off with transient settings,
- * and lists these in {@link #MARK} with the same request. So the cluster alone shows which values are not a user's.
+ * The settings that let a search succeed without some of its shards. The operator turns them off, and lists them in
+ * {@link #MARK} with the same request. So the cluster alone shows which values are not a user's.
  *
  * @param free the settings that the cluster knows, and for which no user has set a persistent or transient value
  * @param off the settings that the operator has turned off
  * @param marked the settings in the mark. A user may have changed one since
+ * @param persistent whether the mark and its settings are persistent ones
  */
-public record PartialResults(Set<String> free, Set<String> off, Set<String> marked) {
+public record PartialResults(Set<String> free, Set<String> off, Set<String> marked, boolean persistent) {
     public static final String SEARCH = "search.default_allow_partial_results";
     public static final String ESQL = "esql.query.allow_partial_results";
     public static final String EQL = "xpack.eql.default_allow_partial_results";
@@ -27,19 +28,21 @@ public record PartialResults(Set<String> free, Set<String> off, Set<String> mark
     public static final String MARK = "cluster.metadata.shardwright_restart";
 
     /** A cluster that knows none of the settings. */
-    public static final PartialResults NONE = new PartialResults(Set.of(), Set.of(), Set.of());
+    public static final PartialResults NONE = new PartialResults(Set.of(), Set.of(), Set.of(), false);
 
     private static final Pattern WITHOUT_EQL = Pattern.compile("7\\..*|8\\.([0-9]|1[0-7])\\..*");
     private static final Pattern WITHOUT_ESQL = Pattern.compile("7\\..*|8\\.([0-9]|1[0-8])\\..*|9\\.0\\..*");
 
     public static PartialResults of(FlatSettings persistent, FlatSettings temporary, FlatSettings defaults) {
-        Set<String> marked = listedIn(temporary.value(MARK));
-        Set<String> off =
-                those(key -> marked.contains(key) && temporary.value(key).equals(Optional.of("false")));
+        boolean isPersistent = temporary.value(MARK).isEmpty() && persistent.value(MARK).isPresent();
+        FlatSettings own = isPersistent ? persistent : temporary;
+        FlatSettings other = isPersistent ? temporary : persistent;
+        Set<String> marked = listedIn(own.value(MARK));
+        Set<String> off = those(key -> marked.contains(key) && own.value(key).equals(Optional.of("false")));
         // Elasticsearch lists a setting that it knows among the defaults, unless the cluster has a value for it.
-        Set<String> free = those(key -> persistent.value(key).isEmpty()
-                && (temporary.value(key).isEmpty() ? defaults.value(key).isPresent() : off.contains(key)));
-        return new PartialResults(free, off, marked);
+        Set<String> free = those(key -> other.value(key).isEmpty()
+                && (own.value(key).isEmpty() ? defaults.value(key).isPresent() : off.contains(key)));
+        return new PartialResults(free, off, marked, isPersistent);
     }
 
     /** The settings in a value of the mark. */

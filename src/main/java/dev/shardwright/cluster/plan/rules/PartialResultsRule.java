@@ -18,7 +18,7 @@ public final class PartialResultsRule {
     private PartialResultsRule() {}
 
     static Optional<String> partialResultsAllowed(NodeView node, PlanContext s, PlannedChanges chosen) {
-        if (!servesShards(node)
+        if (!takesShardsAway(node, s)
                 || !acceptsSettings(s)
                 || s.details().settings().partialResults().off().containsAll(toTurnOff(s))) {
             return Optional.empty();
@@ -27,8 +27,17 @@ public final class PartialResultsRule {
                 s, "partial search results are not turned off", "partial search results are being turned off"));
     }
 
-    public static boolean servesShards(NodeView node) {
-        return node.holdsShards() && node.member().isPresent();
+    /** Whether shards are missing while this node restarts. After the restart of the only master, all start again. */
+    public static boolean takesShardsAway(NodeView node, PlanContext s) {
+        return node.member().isPresent() && (node.holdsShards() || (node.isMasterEligible() && mayLoseMaster(s)));
+    }
+
+    /** Whether one restart can leave the cluster without a master. It then also loses its transient settings. */
+    public static boolean mayLoseMaster(PlanContext s) {
+        return s.nodes().stream()
+                        .filter(node -> node.isMasterEligible() && node.member().isPresent())
+                        .count()
+                < 3;
     }
 
     /** A read-only cluster and one with a full heap refuse each setting, and a restart can be their only repair. */

@@ -51,7 +51,9 @@ public final class PartialResultsPlanner {
         }
         Set<String> released = new HashSet<>(actual.off());
         released.removeAll(wanted);
-        return Optional.of(new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted), Set.copyOf(released)));
+        // Transient settings are preferred, because no snapshot has them.
+        boolean persistent = actual.marked().isEmpty() ? PartialResultsRule.mayLoseMaster(s) : actual.persistent();
+        return Optional.of(new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted), Set.copyOf(released), persistent));
     }
 
     /** Whether the last reading has shown settings of the operator. */
@@ -75,21 +77,13 @@ public final class PartialResultsPlanner {
     }
 
     private static boolean isNeeded(PlanContext s, List<NodePlan> plans) {
-        if (plans.stream().anyMatch(plan -> stops(plan, s))) {
-            return true;
-        }
-        if (hasSettings(s.seen())) {
-            return s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s);
-        }
-        // Transient settings are lost if the only master node restarts, and it then starts all shards again.
-        return s.cluster().getStatus() != null
-                && Boolean.TRUE.equals(s.cluster().getStatus().plannedChange())
-                && opensShards(s);
+        return plans.stream().anyMatch(plan -> stops(plan, s))
+                || (hasSettings(s.seen()) && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));
     }
 
     /** A removed node has no shards. The settings are sent with the registration of a restart, which saves a poll. */
     private static boolean stops(NodePlan plan, PlanContext s) {
-        if (!PartialResultsRule.servesShards(plan.view()) || plan.intent() == Intent.Remove) {
+        if (!PartialResultsRule.takesShardsAway(plan.view(), s) || plan.intent() == Intent.Remove) {
             return false;
         }
         return plan.state() == State.Leaving
@@ -101,7 +95,8 @@ public final class PartialResultsPlanner {
     private static boolean isAwaited(NodeView node, PlanContext s) {
         State state = node.condition().state();
         boolean isBack = node.member().isPresent() && (state == State.Member || state == State.Unready);
-        if (isBack || !node.holdsShards() || !node.hasBeenMember() || node.is(Intent.Remove)) {
+        boolean matters = node.holdsShards() || (node.isMasterEligible() && s.details().settings().partialResults().persistent());
+        if (isBack || !matters || !node.hasBeenMember() || node.is(Intent.Remove)) {
             return false;
         }
         Optional<Instant> stalled = stalledSince(s);

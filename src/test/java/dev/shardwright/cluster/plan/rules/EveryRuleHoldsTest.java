@@ -211,7 +211,7 @@ class EveryRuleHoldsTest {
         cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
         Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownRegistrations.RESTART, Fixtures.NOW, false);
         cases.put(NodeRule.ShutdownInProgress, new Case(restart().answers(a -> a.shutdowns(unfinished)), "es-data-2"));
-        PartialResults allowed = new PartialResults(Set.of(PartialResults.SEARCH), Set.of(), Set.of());
+        PartialResults allowed = new PartialResults(Set.of(PartialResults.SEARCH), Set.of(), Set.of(), false);
         cases.put(
                 NodeRule.PartialResultsAllowed,
                 new Case(restart().answers(a -> a.partialResults(allowed)), "es-data-2"));

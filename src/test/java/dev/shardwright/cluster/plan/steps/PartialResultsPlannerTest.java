@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.plan.steps;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.EQL;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.ESQL;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.MARK;
@@ -30,15 +32,19 @@ import org.junit.jupiter.api.Test;
 
 class PartialResultsPlannerTest {
     private static final String NODE = "es-data-2";
-    private static final ElasticsearchStep OFF = new TurnOffPartialResults(Set.of(SEARCH), Set.of());
-    private static final ElasticsearchStep ON = new TurnOffPartialResults(Set.of(), Set.of(SEARCH));
+    private static final ElasticsearchStep OFF = new TurnOffPartialResults(Set.of(SEARCH), Set.of(), false);
+    private static final ElasticsearchStep ON = new TurnOffPartialResults(Set.of(), Set.of(SEARCH), false);
     private static final Map<String, String> OURS = Map.of(SEARCH, "false", MARK, SEARCH);
     private static final Map<String, String> ALL = Map.of(SEARCH, "true", ESQL, "true", EQL, "true");
 
     private static Scene cluster(
             Map<String, String> persistent, Map<String, String> temporary, Map<String, String> defaults) {
-        return Scene.running("master 3 master", "data 3 data")
-                .answers(a -> a.partialResults(PartialResults.of(
+        return withSettings(Scene.running("master 3 master", "data 3 data"), persistent, temporary, defaults);
+    }
+
+    private static Scene withSettings(
+            Scene scene, Map<String, String> persistent, Map<String, String> temporary, Map<String, String> defaults) {
+        return scene.answers(a -> a.partialResults(PartialResults.of(
                         new FlatSettings(persistent), new FlatSettings(temporary), new FlatSettings(defaults))));
     }
 
@@ -148,11 +154,32 @@ class PartialResultsPlannerTest {
                 .containsExactly(ON);
     }
 
-    @Test
-    void theyAreTurnedOffAgainAfterTheOnlyMasterHasLostThem() {
-        Scene scene = usual().pod(NODE, Pods::running).answers(a -> a.health(ClusterHealth.Status.RED));
-        assertThat(steps(scene, status -> status.plannedChange(true))).containsExactly(OFF);
+    @ParameterizedTest
+    @ValueSource(strings = {"all 1 master,data", "master 1 master;data 2 data", "all 2 master,data"})
+    void theyArePersistentIfARestartCanLeaveNoMaster(String pools) {
+        Scene scene = withSettings(Scene.running(pools.split(";", -1)), Map.of(), Map.of(), Map.of(SEARCH, "true"));
         assertThat(scene.steps()).isEmpty();
+        assertThat(scene.changed().steps()).containsExactly(new TurnOffPartialResults(Set.of(SEARCH), Set.of(), true));
+    }
+
+    @Test
+    void theOnlyMasterNeedsThemAlsoWithoutShards() {
+        Scene scene = withSettings(
+                        Scene.running("master 1 master", "data 2 data"), Map.of(), Map.of(), Map.of(SEARCH, "true"))
+                .changed()
+                .current("es-data-0", "es-data-1");
+        assertThat(scene.blockedBy("es-master-0")).contains(NodeRule.PartialResultsAllowed);
+    }
+
+    @Test
+    void persistentOnesAreRemovedAlsoIfASnapshotHasBroughtThem() {
+        assertThat(cluster(OURS, Map.of(), Map.of()).steps())
+                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(SEARCH), true));
+        assertThat(cluster(OURS, Map.of(), Map.of()).away(NODE).steps()).isEmpty();
+        assertThat(cluster(Map.of(SEARCH, "true", MARK, SEARCH), Map.of(), Map.of())
+                        .steps())
+                .as("a value of the user stays")
+                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(), true));
     }
 
     @Test
@@ -209,19 +236,19 @@ class PartialResultsPlannerTest {
                         .away(NODE)
                         .steps())
                 .as("only the mark is removed")
-                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of()));
+                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(), false));
     }
 
     @Test
     void theQueryLanguagesFollowIfEachNodeKnowsTheirSettings() {
         assertThat(cluster(Map.of(), Map.of(), ALL).version("8.19.4", "8.19.21").steps())
-                .containsExactly(new TurnOffPartialResults(ALL.keySet(), Set.of()));
+                .containsExactly(new TurnOffPartialResults(ALL.keySet(), Set.of(), false));
         assertThat(cluster(Map.of(), Map.of(), ALL).version("8.15.1", "8.19.21").steps())
                 .containsExactly(OFF);
         assertThat(cluster(Map.of(ESQL, "true"), Map.of(), ALL)
                         .version("8.19.4", "8.19.21")
                         .steps())
-                .containsExactly(new TurnOffPartialResults(Set.of(SEARCH, EQL), Set.of()));
+                .containsExactly(new TurnOffPartialResults(Set.of(SEARCH, EQL), Set.of(), false));
     }
 
     @Test

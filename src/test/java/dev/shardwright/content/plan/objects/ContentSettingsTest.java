@@ -122,6 +122,15 @@ class ContentSettingsTest {
     }
 
     @Test
+    void thePersistentSettingOfARestartHasNoOtherOwner() {
+        ContentWorld world = new ContentWorld("clusterSettings: {" + PartialResults.SEARCH + ": true}");
+        world.content.persistent.put(PartialResults.SEARCH, TextNode.valueOf("false"));
+        world.content.persistent.put(PartialResults.MARK, TextNode.valueOf(PartialResults.SEARCH));
+        assertThat(world.settle()).hasSize(1);
+        assertThat(world.problems()).isEmpty();
+    }
+
+    @Test
     void aTransientSettingThatTakesPrecedenceIsReported() {
         ContentWorld world = new ContentWorld(TWO);
         world.content.temporary.put("c", TextNode.valueOf("7"));
