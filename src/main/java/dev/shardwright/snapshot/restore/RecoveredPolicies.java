@@ -12,6 +12,7 @@ import dev.shardwright.snapshot.recovery.InterruptedActions;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
+import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.ArrayList;
@@ -47,14 +48,19 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                 }
             }
         }
+        // The snapshot can have an age that an earlier Restore has held.
+        restored.stream()
+                .filter(index -> AgeHoldRule.isHeld(index) && !refused.contains(index))
+                .forEach(index -> report.unmanaged(
+                        index, Optional.empty(), !RestoredIndices.blocks(index).isEmpty()));
         // The report of an earlier run also has the indices whose policy that run has removed.
-        if (!refused.isEmpty() && at.restore().getStatus().lifecycles() == null) {
-            at.run()
+        if (at.restore().getStatus().lifecycles() == null) {
+            report.status().ifPresent(result -> at.run()
                     .write(at.restore().getStatus().toBuilder()
-                            .lifecycles(report.status().orElseThrow())
-                            .build());
+                            .lifecycles(result)
+                            .build()));
         }
-        refused.forEach(this::removePolicy);
+        removePolicies(refused, restored);
     }
 
     /** The recovery does not wait for a repository that has become unreadable. */
@@ -73,19 +79,32 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
         report.notResumed(index.name(), ErrorText.of(refusal));
     }
 
-    /** Keeps the age and the settings of the rollover, so that the name of the policy is enough to resume it. */
-    private void removePolicy(IndexDetails index) {
-        String name = index.name();
-        PolicyState state =
-                at.cluster().require(api -> api.policyStates(List.of(name))).get(name);
-        Map<String, Optional<String>> kept = new TreeMap<>();
-        PolicyResumptionRule.beforeRemoval(
-                        new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of()), index, state)
-                .settings()
-                .forEach((key, value) -> kept.put(key, Optional.of(value)));
-        at.cluster().require(api -> api.removePolicy(name));
-        if (!kept.isEmpty()) {
-            at.cluster().attempt(api -> api.putSettings(name, kept));
+    /**
+     * Keeps the age and the settings of the rollover, so that the name of the policy is enough to resume it. The removal
+     * loses them, so the record gets them first.
+     */
+    private void removePolicies(List<IndexDetails> refused, List<IndexDetails> restored) {
+        Map<String, ManagedBy> recorded = new TreeMap<>(record.coverage().policies());
+        if (!refused.isEmpty()) {
+            Map<String, PolicyState> states = at.cluster()
+                    .require(api -> api.policyStates(
+                            refused.stream().map(IndexDetails::name).toList()));
+            for (IndexDetails index : refused) {
+                ManagedBy by = new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of());
+                recorded.put(index.name(), PolicyResumptionRule.beforeRemoval(by, index, states.get(index.name())));
+            }
+            at.save(record.with(record.coverage().toBuilder().policies(recorded).build()));
+            refused.forEach(index -> at.cluster().require(api -> api.removePolicy(index.name())));
+        }
+        for (IndexDetails index : restored) {
+            if (recorded.containsKey(index.name())
+                    && (refused.contains(index) || ManagedBy.policyOf(index).isEmpty())) {
+                Map<String, Optional<String>> kept = new TreeMap<>();
+                recorded.get(index.name()).settings().forEach((key, value) -> kept.put(key, Optional.of(value)));
+                if (!kept.isEmpty()) {
+                    at.cluster().ask(api -> api.putSettings(index.name(), kept));
+                }
+            }
         }
     }
 }

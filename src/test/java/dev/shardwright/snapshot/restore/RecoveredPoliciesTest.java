@@ -323,4 +323,29 @@ class RecoveredPoliciesTest {
                 .containsEntry(PolicyState.AGE_FROM, Long.toString(CREATED.toEpochMilli()));
         assertThat(world.cluster.runsPolicies).isTrue();
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void anIndexThatLosesItsPolicyKeepsItsAgeAlsoWithFaults(long seed) {
+        world = world(seed, "Counts");
+        managed("day-1", "forcemerge", "forcemerge").settings.put(PolicyState.ROLLOVER_ALIAS, "day");
+        world.countStored();
+        world.cluster.failingRequests.add("_ilm/move/day-1");
+        world.operator.before("removePolicy", () -> world.operator.disturb(0.4));
+
+        world.operator.finish(world::restoreUnchecked);
+
+        assertThat(world.cluster.indices.get("day-1").settings)
+                .doesNotContainKey(PolicyState.POLICY)
+                .containsEntry(PolicyState.ROLLOVER_ALIAS, "day")
+                .containsEntry(PolicyState.AGE_FROM, Long.toString(CREATED.toEpochMilli()));
+    }
+
+    @Test
+    void anAgeThatAnEarlierRestoreHasHeldIsNamed() {
+        world.store("day-1", 3).settings.put(PolicyState.AGE_FROM, "200000000001234");
+
+        assertThat(recover()).contains("No lifecycle deletes or moves these restored indices: day-1");
+        assertThat(world.status().lifecycles().resume()).contains(PolicyState.AGE_FROM + "\":1234");
+    }
 }
