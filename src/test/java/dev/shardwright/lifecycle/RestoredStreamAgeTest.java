@@ -199,4 +199,15 @@ class RestoredStreamAgeTest {
 
         assertThat(world.ready()).startsWith("True Managing").contains("optimize " + EXPIRED);
     }
+
+    @ParameterizedTest
+    @CsvSource({"200000000000000, true", "200001700000000, true", "1700000000000, false", "-1, false"})
+    void anIndexWhoseAgeARestoreHoldsIsKept(String ageFrom, boolean isKept) {
+        world.add("app-2020.05.01", 1).settings.put("index.lifecycle.origination_date", ageFrom);
+
+        world.runFor(HOURS);
+
+        assertThat(world.cluster.indices.containsKey("app-2020.05.01")).isEqualTo(isKept);
+        assertThat(world.status().kept()).hasSize(isKept ? 1 : 0);
+    }
 }

@@ -62,6 +62,11 @@ public enum LifecycleReason implements ExplainedReason {
             "kept",
             "an alias or a data stream writes to the index",
             "wait for the next rollover, or exclude the index in `indices`"),
+    Restored(
+            Never,
+            "kept",
+            "a Restore has brought the index back, so it does not age",
+            "when it may be deleted again, run the command in `status.lifecycles.resume` of that Restore"),
     KeptOpen(
             Never,
             "kept",

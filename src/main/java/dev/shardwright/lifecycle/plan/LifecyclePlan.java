@@ -7,12 +7,14 @@ import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.lifecycle.plan.LifecycleStep.Action;
 import dev.shardwright.lifecycle.plan.age.AgeRule;
 import dev.shardwright.lifecycle.plan.age.IndexFacts;
 import dev.shardwright.lifecycle.plan.age.NameDate;
 import dev.shardwright.lifecycle.plan.age.WriteIndexRule;
+import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import java.time.Instant;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
@@ -118,6 +120,14 @@ public record LifecyclePlan(
             Optional<String> manager = PolicyRule.manager(index, facts);
             if (manager.isPresent()) {
                 keep(index, LifecycleReason.LifecyclePolicy, manager.get());
+                return;
+            }
+            if (AgeHoldRule.isHeld(index)) {
+                keep(
+                        index,
+                        LifecycleReason.Restored,
+                        "a Restore has brought it back. To let it age again, run the command in status.lifecycles of"
+                                + " that Restore, or set " + PolicyState.AGE_FROM + " of the index to null");
                 return;
             }
             boolean isDue = planByAge(index);

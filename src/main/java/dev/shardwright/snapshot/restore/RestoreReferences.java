@@ -2,6 +2,8 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -174,5 +176,14 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
                 .filter(entry -> restore.hasOwnerReferenceFor(entry.uid()))
                 .map(ClusterDirectory.Entry::recovery)
                 .orElse(RecoveryState.NONE);
+    }
+
+    /** The indices that each IndexLifecycle of that cluster selects. */
+    List<List<String>> managedByAge(Restore restore, SnapshotLocation place) {
+        return kubernetes.allLive(IndexLifecycle.class, namespace(restore), Map.of()).stream()
+                .map(IndexLifecycle::getSpec)
+                .filter(spec -> spec != null && place.sharesClusterWith(spec))
+                .map(IndexLifecycleSpec::indices)
+                .toList();
     }
 }

@@ -7,7 +7,10 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.elasticsearch.selection.Selection;
+import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
@@ -47,17 +50,34 @@ final class RestoredLifecycles {
     void holdAges() {
         boolean mayHaveMembers =
                 !record.streams().isEmpty() || !record.inTheWay().isEmpty();
-        if (!keepsPolicies() && record.made() != null && mayHaveMembers) {
-            holdAges(cluster.ask(DataApi::dataStreams));
+        if (!keepsPolicies() && record.made() != null) {
+            List<List<String>> selections = at.references().managedByAge(at.restore(), at.place());
+            if (mayHaveMembers || !selections.isEmpty()) {
+                holdAges(cluster.ask(DataApi::dataStreams), selections);
+            }
         }
     }
 
-    /** A refusal leaves the lifecycle of a restored data stream disabled. */
-    private void holdAges(List<DataStreamInfo> streams) {
+    /**
+     * A refusal leaves the lifecycle of a restored data stream disabled.
+     *
+     * @param selections what the IndexLifecycles of the cluster select
+     * @return the restored indices that one of these selects
+     */
+    private Set<String> holdAges(List<DataStreamInfo> streams, List<List<String>> selections) {
+        Set<String> selected = new TreeSet<>();
+        if (!selections.isEmpty()) {
+            IndexList all = cluster.require(DataApi::listIndices);
+            selections.forEach(indices -> Selection.of(TestCopies.excludedFrom(indices), all, streams, true)
+                    .indices()
+                    .forEach(index -> selected.add(index.name())));
+            selected.retainAll(record.made().keySet());
+        }
         Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
         atRisk.retainAll(record.made().keySet());
+        atRisk.addAll(selected);
         if (atRisk.isEmpty()) {
-            return;
+            return selected;
         }
         Map<String, RestoredIndex> wanted = new TreeMap<>();
         for (IndexDetails index : new RestoredIndices(cluster).read(atRisk)) {
@@ -67,6 +87,7 @@ final class RestoredLifecycles {
                     new RestoredIndex(record.made().get(index.name()).is(), Map.of(PolicyState.AGE_FROM, held)));
         }
         new TemporaryChanges(cluster).apply(new SettingsChange(wanted, Map.of(), SettingsChange.Scope.All));
+        return selected;
     }
 
     /** Runs at the end, and writes what is no longer managed into the status. */
@@ -75,9 +96,8 @@ final class RestoredLifecycles {
             return;
         }
         List<DataStreamInfo> streams = cluster.ask(DataApi::dataStreams);
-        if (!keepsPolicies()) {
-            holdAges(streams);
-        }
+        Set<String> selected =
+                keepsPolicies() ? Set.of() : holdAges(streams, at.references().managedByAge(at.restore(), at.place()));
         Map<String, IndexDetails> restored = new TreeMap<>();
         new RestoredIndices(cluster)
                 .read(record.made().keySet()).stream()
@@ -91,6 +111,8 @@ final class RestoredLifecycles {
                     keepsPolicies() ? Optional.empty() : Optional.ofNullable(managed.get(index.name()));
             if (removed.isPresent() || AgeHoldRule.isHeld(index)) {
                 report.unmanaged(index, removed.map(ManagedBy::policy), SettingsChange.isBlocked(index));
+            } else if (selected.contains(index.name())) {
+                report.notHeld(index.name());
             }
         }
         if (!keepsPolicies()) {

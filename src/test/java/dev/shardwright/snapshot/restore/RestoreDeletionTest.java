@@ -82,7 +82,7 @@ class RestoreDeletionTest {
 
     @Test
     void theAnnotationEndsTheWait() {
-        world.operator.faults = 1;
+        world.cluster.isUnreachable = true;
         assertStays("no answer");
         world.resource.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
         assertThat(world.delete()).isTrue();

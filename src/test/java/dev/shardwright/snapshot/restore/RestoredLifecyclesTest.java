@@ -6,6 +6,7 @@ import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLED_OVER;
 import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLOVER_ALIAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -16,6 +17,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -332,7 +334,7 @@ class RestoredLifecyclesTest {
         world.countStored();
 
         assertThat(world.endsWith("Verified"))
-                .contains("had not finished shrink-abcd-day", "begins again with downsample-1d-old");
+                .contains("may not have finished shrink-abcd-day", "begins again with downsample-1d-old");
     }
 
     @ParameterizedTest
@@ -434,5 +436,32 @@ class RestoredLifecyclesTest {
         AtomicInteger left = new AtomicInteger(request);
         world.operator.outcomes = receiver -> left.getAndDecrement() == 0 ? outcome : RequestOutcome.Answered;
         world.restore();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "es, app-*, Remove, true",
+        "es, app-2025.05.01, Remove, true",
+        "es, '*, -other', Remove, true",
+        "es, other-*, Remove, false",
+        "staging, app-*, Remove, false",
+        "es, app-*, Keep, false"
+    })
+    void anIndexThatAnIndexLifecycleSelectsDoesNotAge(String cluster, String indices, String policies, boolean isHeld) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "lifecyclePolicies: " + policies);
+        world.store("app-2025.05.01", 2);
+        world.countStored();
+        IndexLifecycle lifecycle = Serialization.unmarshal(
+                "metadata: {name: app, namespace: %s}\nspec: {clusterRef: {name: %s}, indices: ['%s']}"
+                        .formatted(world.resource.getMetadata().getNamespace(), cluster, indices.replace(", ", "', '")),
+                IndexLifecycle.class);
+        world.kubernetes.show(IndexLifecycle.class, () -> Stream.of(lifecycle));
+
+        String result = world.endsWith("Verified");
+
+        assertThat(world.cluster.indices.get("app-2025.05.01").settings.get(AGE_FROM))
+                .isEqualTo(isHeld ? HELD : null);
+        assertThat(result.contains("No lifecycle deletes or moves these restored indices: app-2025.05.01"))
+                .isEqualTo(isHeld);
     }
 }

@@ -112,13 +112,21 @@ public final class LifecycleReport {
 
     /** @param index the target of a shrink or downsampling whose source begins its policy again */
     public void unfinishedCopy(String index) {
-        say("ILM had not finished %s. The source of each is restored too, so you can delete them", index);
+        say(
+                "ILM may not have finished %s, and begins again with the index that each was made from. Delete a copy"
+                        + " if that index has its documents",
+                index);
     }
 
     public void downsampledTwice(String index) {
         say(
                 "ILM begins again with %s, and fails at the first downsampling: delete them yourself when they are due",
                 index);
+    }
+
+    /** @param index one that refuses the setting for its age, as each index of OpenSearch does */
+    public void notHeld(String index) {
+        say("An IndexLifecycle can delete %s for their age: exclude them in its spec.indices", index);
     }
 
     public void notPrepared(String index) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the lifecycle of a data stream from deleting or downsampling restored indices, while it manages the others. It
- * cannot be turned off for one index, so the time from which their age counts is moved thousands of years ahead.
+ * Keeps the lifecycle of a data stream, or an IndexLifecycle, from changing restored indices while it manages the others.
+ * It cannot be turned off for one index, so the time from which their age counts is moved thousands of years ahead.
  */
 public final class AgeHoldRule {
     /** About 6,300 years in milliseconds. It is added to a time that the index has, so that this can be set again. */
