@@ -38,6 +38,15 @@ public record NewClusterRule(ElasticCluster cluster, Optional<String> uuid, List
                 .findFirst();
     }
 
+    /** The first writable repository, if none of them has a backup of another cluster. */
+    Optional<SnapshotRepository> withoutBackups() {
+        List<SnapshotRepository> all = writable(repositories);
+        boolean hasNone = all.stream().allMatch(repository -> answer(repository)
+                .filter(found -> found.writer() == null)
+                .isPresent());
+        return hasNone ? all.stream().findFirst() : Optional.empty();
+    }
+
     /** A repository that has not been read for this cluster. It never counts as empty. */
     Optional<SnapshotRepository> unread() {
         return writable(repositories).stream()

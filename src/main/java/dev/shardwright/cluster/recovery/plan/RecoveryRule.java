@@ -142,19 +142,28 @@ public record RecoveryRule(
      */
     public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
         ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
-        return repository()
-                .filter(repository -> !repository.getSpec().readOnly())
-                .flatMap(this::currentChoice)
-                .flatMap(choice -> {
-                    if (step.create().isPresent() && from().snapshot() == null) {
-                        return rule.stop(choice, volumes.get());
-                    }
-                    return isEmpty(choice) && restores.isEmpty() && from().ifNone() != RestoreFrom.IfNone.StartEmpty
-                            ? rule.stopWithoutBackup(from().repositoryRef().name(), volumes.get())
-                            : Optional.empty();
-                })
-                .map(stop -> waiting(stop, true))
-                .orElse(step);
+        Optional<String> stop = from() == null
+                ? new NewClusterRule(cluster, uuid, repositories)
+                        .withoutBackups()
+                        .filter(empty ->
+                                !step.status().state().isOpen() && succeeded().isEmpty())
+                        .flatMap(empty -> rule.stopWithoutBackup(empty, volumes.get()))
+                : repository()
+                        .filter(repository -> !repository.getSpec().readOnly())
+                        .flatMap(repository -> stop(step, repository, volumes));
+        return stop.map(why -> waiting(why, true)).orElse(step);
+    }
+
+    private Optional<String> stop(Step step, SnapshotRepository repository, Supplier<List<PersistentVolume>> volumes) {
+        ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
+        return currentChoice(repository).flatMap(choice -> {
+            if (step.create().isPresent() && from().snapshot() == null) {
+                return rule.stop(choice, volumes.get());
+            }
+            return isEmpty(choice) && restores.isEmpty() && from().ifNone() != RestoreFrom.IfNone.StartEmpty
+                    ? rule.stopWithoutBackup(repository, volumes.get())
+                    : Optional.empty();
+        });
     }
 
     private static boolean isEmpty(RecoveryChoice choice) {

@@ -3,7 +3,9 @@ package dev.shardwright.cluster.recovery.plan;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RestoreFrom.IfNone;
 import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -23,7 +25,7 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
     /** A volume is Available once a user has freed it for a claim of its earlier name. */
     private static final List<String> UNBOUND = List.of("Released", "Available");
 
-    /** Whether the volume was that of a node of this cluster, and has outlasted its claim. */
+    /** Whether the nodes of this cluster have used the volume, and it has outlasted its claim. */
     public boolean isLeftOver(PersistentVolume volume) {
         ObjectReference claim = volume.getSpec().getClaimRef();
         return claim != null
@@ -33,7 +35,14 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                 && "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
                 && !volume.isMarkedForDeletion()
                 && cluster.getMetadata().getNamespace().equals(claim.getNamespace())
-                && pool(volume).isPresent();
+                && (pool(volume).isPresent() || isShared(volume));
+    }
+
+    /** Whether a pod template names the claim, as it does for a directory with backups. */
+    private boolean isShared(PersistentVolume volume) {
+        return Json.tree(cluster.getSpec())
+                .findValuesAsText("claimName")
+                .contains(volume.getSpec().getClaimRef().getName());
     }
 
     /**
@@ -51,7 +60,7 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
     /** Why the recovery stops, and the ways out; empty if it goes on. */
     Optional<String> stop(RecoveryChoice backup, List<PersistentVolume> volumes) {
         Optional<Instant> start = Timestamps.parse(backup.startedAt());
-        List<PersistentVolume> newer = leftOver(volumes).stream()
+        List<PersistentVolume> newer = leftOver(volumes, false).stream()
                 .filter(volume -> releasedAt(volume)
                         .filter(start.orElse(Instant.MIN)::isAfter)
                         .isEmpty())
@@ -67,25 +76,38 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                         ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
                         : "")
                 + ". To restore the snapshot, and do without the later writes: "
-                + decide("snapshot", backup.snapshot()));
+                + decide("\"snapshot\":\"" + backup.snapshot() + "\"", "that field"));
     }
 
     /** Why the cluster does not start empty, and the ways out; empty if it may. */
-    Optional<String> stopWithoutBackup(String repository, List<PersistentVolume> volumes) {
-        List<PersistentVolume> found = leftOver(volumes);
-        if (found.isEmpty()) {
+    Optional<String> stopWithoutBackup(SnapshotRepository repository, List<PersistentVolume> volumes) {
+        String name = repository.getMetadata().getName();
+        String startEmpty = decide(
+                "\"repositoryRef\":{\"name\":\"" + name + "\"},\"ifNone\":\"" + IfNone.StartEmpty + "\"", "ifNone");
+        List<PersistentVolume> ofNodes = leftOver(volumes, false);
+        if (!ofNodes.isEmpty()) {
+            return Optional.of("SnapshotRepository " + name
+                    + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(ofNodes)
+                    + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
+                    + " of those volumes: " + startEmpty);
+        }
+        List<PersistentVolume> shared = leftOver(volumes, true);
+        if (shared.isEmpty() || repository.getSpec().fs() == null) {
             return Optional.empty();
         }
-        return Optional.of("SnapshotRepository " + repository
-                + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(found)
-                + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
-                + " of those volumes: " + decide("ifNone", IfNone.StartEmpty.name()));
+        return Optional.of("SnapshotRepository " + name + " has no snapshot, but a retained volume can have them: "
+                + ShortList.of(shared.stream().map(ReleasedVolumeRule::describe).toList(), SHOWN)
+                + ". To recover from it, pause Argo CD or Flux, delete this new cluster and its claims ("
+                + ClusterCommands.of(cluster).deleteWithClaims() + ") and the new claim "
+                + shared.getFirst().getSpec().getClaimRef().getName()
+                + ", and bind that volume: docs/repositories.md#use-a-shared-directory-such-as-nfs. To start empty: "
+                + startEmpty);
     }
 
     /** The oldest come first, because later ones can be the empty volumes of an earlier attempt. */
-    private List<PersistentVolume> leftOver(List<PersistentVolume> volumes) {
+    private List<PersistentVolume> leftOver(List<PersistentVolume> volumes, boolean shared) {
         return volumes.stream()
-                .filter(this::isLeftOver)
+                .filter(volume -> isLeftOver(volume) && isShared(volume) == shared)
                 .sorted(Comparator.comparing(ReleasedVolumeRule::createdAt)
                         .thenComparing(volume -> volume.getMetadata().getName()))
                 .toList();
@@ -107,9 +129,9 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                         : ". Each needs its pool, and spec.nodePools lacks " + ShortList.of(otherPools, SHOWN));
     }
 
-    private String decide(String field, String value) {
-        return ClusterCommands.patch(cluster, "esc", "{\"restoreFrom\":{\"" + field + "\":\"" + value + "\"}}")
-                + ". Remove that field when the cluster is ready, or it also decides after the next loss";
+    private String decide(String fields, String decisive) {
+        return ClusterCommands.patch(cluster, "esc", "{\"restoreFrom\":{" + fields + "}}") + ". Remove " + decisive
+                + " when the cluster is ready, or it also decides after the next loss";
     }
 
     private static String describe(PersistentVolume volume) {

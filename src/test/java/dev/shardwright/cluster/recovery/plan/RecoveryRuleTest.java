@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.kubernetes.Labels;
@@ -97,11 +98,7 @@ class RecoveryRuleTest {
     })
     void emptyRepositoryBesideARetainedVolume(String field, boolean readOnly, String owner, boolean stops) {
         cluster = cluster(field);
-        PersistentVolume volume = Serialization.unmarshal("""
-                metadata: {name: pvc-old, creationTimestamp: '2026-01-01T00:00:00Z'}
-                spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: ns, name: data-%s-master-0}}
-                status: {phase: Released, lastPhaseTransitionTime: '2026-01-01T03:00:00Z'}
-                """.formatted(owner), PersistentVolume.class);
+        PersistentVolume volume = released("data-" + owner + "-master-0");
         RecoveryRule rule = new RecoveryRule(
                 cluster,
                 Optional.of(Fixtures.UUID),
@@ -118,6 +115,64 @@ class RecoveryRuleTest {
         } else {
             assertThat(step).isEqualTo(rule.next());
         }
+    }
+
+    private static PersistentVolume released(String claim) {
+        return Serialization.unmarshal("""
+                metadata: {name: pvc-old, creationTimestamp: '2026-01-01T00:00:00Z'}
+                spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: ns, name: %s}}
+                status: {phase: Released, lastPhaseTransitionTime: '2026-01-01T03:00:00Z'}
+                """.formatted(claim), PersistentVolume.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, data-es-master-0, '', true",
+        "false, data-logs-master-0, '', false",
+        "true, data-es-master-0, '', false",
+        "false, data-es-master-0, 'writer: lost', false"
+    })
+    void withoutRestoreFromARetainedVolumeStopsAnEmptyStartToo(
+            boolean readOnly, String claim, String answer, boolean stops) {
+        cluster = Fixtures.cluster();
+        SnapshotRepository repository = Serialization.unmarshal(
+                """
+                metadata: {name: backups, generation: 1}
+                spec: {clusterRef: {name: es}, readOnly: %s, succeeds: lost}
+                status: {recovery: {request: "%s", observedGeneration: 1, %s}}
+                """.formatted(readOnly, RecoveryState.request(Fixtures.UUID), answer), SnapshotRepository.class);
+        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores);
+
+        RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(released(claim)));
+
+        assertThat(step.status().state().isOpen()).isEqualTo(stops);
+        assertThat(step.status().message().contains("{\"name\":\"backups\"},\"ifNone\":\"StartEmpty\""))
+                .isEqualTo(stops);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backups, 'snapshots: 0', true", "other, 'snapshots: 0', false", "backups, '" + FOUND + "', false"})
+    void anEmptyDirectoryBesideTheRetainedVolumeOfTheBackupsStops(String claim, String choice, boolean stops) {
+        cluster = Fixtures.cluster("""
+                version: 8.19.21
+                restoreFrom: {repositoryRef: {name: backups}}
+                nodePools:
+                  - name: all
+                    replicas: 1
+                    roles: [master, data]
+                    storage: {size: 1Gi}
+                    podTemplate: {spec: {volumes: [{name: b, persistentVolumeClaim: {claimName: backups}}]}}
+                """);
+        SnapshotRepository repository = repository(false, "ClusterRestoring", choice);
+        repository.setSpec(Serialization.unmarshal(
+                "{\"clusterRef\": {\"name\": \"es\"}, \"fs\": {\"location\": \"/backups\"}}",
+                SnapshotRepositorySpec.class));
+        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores);
+
+        RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(released(claim)));
+
+        assertThat(step.isBlocked()).isEqualTo(stops);
+        assertThat(step.status().message().contains("pvc-old (backups")).isEqualTo(stops);
     }
 
     @Test
