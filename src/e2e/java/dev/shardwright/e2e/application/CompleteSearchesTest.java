@@ -12,8 +12,10 @@ import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.PodHttp;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Searches during a restart")
 class CompleteSearchesTest {
     private static final String HOT = "small-master-0";
-    private static final String WARM = "small-data-0";
 
     @Test
     @DisplayName("without any setting, a search is complete or fails, and no setting stays")
@@ -40,22 +41,35 @@ class CompleteSearchesTest {
         fill(elastic, "logs-new", "data_hot", 2);
         fill(elastic, "logs-old", "data_warm", 3);
         elastic.awaitGreen(2, EVERY_NODE);
-        String old = Pods.uid(cluster.pod(WARM).orElseThrow());
-        Set<String> answers = new TreeSet<>(Set.of(search(elastic)));
 
-        cluster.namespace().apply(manifest.putInPool("data", "config", "{node.attr.rack: b}"));
-        Waiting.until("the restart", EVERY_NODE, cluster::progress, () -> {
+        for (String pool : List.of("data", "master")) {
+            String pod = "small-" + pool + "-0";
+            String old = Pods.uid(cluster.pod(pod).orElseThrow());
+            manifest = manifest.putInPool(pool, "config", "{node.attr.rack: b}");
+            cluster.namespace().apply(manifest);
+            assertCompleteUntil("the restart of " + pod, cluster, () -> cluster.pod(pod)
+                    .filter(now -> !Pods.uid(now).equals(old))
+                    .isPresent());
+        }
+
+        cluster.namespace().apply(manifest.put("/hibernate", "true"));
+        Waiting.until(
+                "no pod", EVERY_NODE, cluster::progress, () -> cluster.pods().isEmpty());
+        cluster.namespace().apply(manifest.put("/hibernate", "false"));
+        assertCompleteUntil("the end of the hibernation", cluster, () -> true);
+    }
+
+    /** Searches until the change has ended, and then waits until no setting of it is left. */
+    private static void assertCompleteUntil(String change, Cluster cluster, BooleanSupplier hasHappened) {
+        Elastic elastic = cluster.elastic();
+        Set<String> answers = new TreeSet<>();
+        Waiting.until(change, EVERY_NODE, cluster::progress, () -> {
             String answer = search(elastic);
             answers.add(answer);
-            return answer.equals("5 hits")
-                    && cluster.pod(WARM)
-                            .filter(pod -> !Pods.uid(pod).equals(old))
-                            .isPresent()
-                    && cluster.isSettled();
+            return answer.equals("5 hits") && hasHappened.getAsBoolean() && cluster.isSettled();
         });
-
-        assertThat(answers).containsExactly("5 hits", "failed");
-        Waiting.until("no setting of the restart", EVERY_NODE, cluster::progress, () -> {
+        assertThat(answers).as(change).containsExactly("5 hits", "failed");
+        Waiting.until("no setting of " + change, EVERY_NODE, cluster::progress, () -> {
             String settings = elastic.get("/_cluster/settings").toString();
             return !settings.contains("allow_partial_results") && !settings.contains("shardwright_restart");
         });
@@ -71,7 +85,7 @@ class CompleteSearchesTest {
     private static String search(Elastic elastic) {
         try {
             return elastic.get(HOT, "/logs-*/_search").at("/hits/total/value").asInt() + " hits";
-        } catch (PodHttp.Refused e) {
+        } catch (PodHttp.Unreachable e) {
             return "failed";
         }
     }

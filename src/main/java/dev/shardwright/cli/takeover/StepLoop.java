@@ -15,6 +15,7 @@ import dev.shardwright.cli.takeover.plan.TakeoverStep;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /** Plans the next step, does it, and repeats that. It remembers nothing that a step depends on. */
@@ -153,7 +154,8 @@ final class StepLoop {
                     case TakeoverStep.ForgetShutdown shutdown ->
                         api.orElseThrow().forgetShutdown(shutdown.nodeId());
                     case TakeoverStep.HoldReplicas hold ->
-                        api.orElseThrow().setSetting(Leftovers.ALLOCATION, Leftovers.ONLY_PRIMARIES);
+                        api.orElseThrow().setSettings(Map.of(Leftovers.ALLOCATION, Leftovers.ONLY_PRIMARIES));
+                    case TakeoverStep.SetSettings settings -> api.orElseThrow().setSettings(settings.values());
                     case TakeoverStep.RemoveSettings settings ->
                         api.orElseThrow().removeSettings(settings.keys());
                     case TakeoverStep.ClearVotingExclusions clear ->

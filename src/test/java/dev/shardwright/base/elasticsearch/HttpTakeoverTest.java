@@ -66,7 +66,7 @@ class HttpTakeoverTest {
     @DisplayName("a transient setting does not outlast a change")
     void settings() {
         server.answers(200, "{\"acknowledged\": true}");
-        api.setSetting("a", "b");
+        api.setSettings(Map.of("a", "b"));
         api.removeSettings(List.of("a"));
         assertThat(server.sent())
                 .map(request -> request.substring(request.indexOf('{')))

@@ -224,8 +224,8 @@ final class FakeNodes implements TakeoverApi {
     }
 
     @Override
-    public Reply<Done> setSetting(String key, String value) {
-        return change(() -> settings.put(key, value));
+    public Reply<Done> setSettings(Map<String, String> values) {
+        return change(() -> settings.putAll(values));
     }
 
     @Override

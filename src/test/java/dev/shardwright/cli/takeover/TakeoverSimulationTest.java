@@ -52,6 +52,21 @@ class TakeoverSimulationTest {
 
     @ParameterizedTest(name = "{0}, full stop: {1}")
     @MethodSource("ways")
+    @DisplayName("no search is partial while a node moves, unless the user has chosen that")
+    void searchesAreComplete(Fixture fixture, boolean fullStop) {
+        World world = new World(fixture, fullStop, 1);
+        assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
+        assertThat(world.output())
+                .containsSubsequence("Turn partial search results off", "Stop ", "Allow partial search results again");
+
+        World chosen = new World(fixture, fullStop, 1);
+        chosen.nodes.settings.put("search.default_allow_partial_results", "true");
+        assertThat(chosen.forwards()).isEqualTo(ExitCode.DONE);
+        assertThat(chosen.nodes.settings).isEqualTo(Map.of("search.default_allow_partial_results", "true"));
+    }
+
+    @ParameterizedTest(name = "{0}, full stop: {1}")
+    @MethodSource("ways")
     @DisplayName("it goes back from each write until all nodes have moved, killed after each write on the way")
     void goesBackFromEachWrite(Fixture fixture, boolean fullStop) {
         for (int count = 1; ; count++) {

@@ -34,7 +34,8 @@ public record PartialResults(Set<String> free, Set<String> off, Set<String> mark
     private static final Pattern WITHOUT_ESQL = Pattern.compile("7\\..*|8\\.([0-9]|1[0-8])\\..*|9\\.0\\..*");
 
     public static PartialResults of(FlatSettings persistent, FlatSettings temporary, FlatSettings defaults) {
-        boolean isPersistent = temporary.value(MARK).isEmpty() && persistent.value(MARK).isPresent();
+        boolean isPersistent =
+                temporary.value(MARK).isEmpty() && persistent.value(MARK).isPresent();
         FlatSettings own = isPersistent ? persistent : temporary;
         FlatSettings other = isPersistent ? temporary : persistent;
         Set<String> marked = listedIn(own.value(MARK));

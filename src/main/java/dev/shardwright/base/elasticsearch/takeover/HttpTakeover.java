@@ -251,10 +251,10 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     }
 
     @Override
-    public Reply<Done> setSetting(String key, String value) {
+    public Reply<Done> setSettings(Map<String, String> values) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.putObject("persistent").put(key, value);
-        body.putObject("transient").putNull(key);
+        values.forEach(body.putObject("persistent")::put);
+        values.keySet().forEach(body.putObject("transient")::putNull);
         return client.ask(Request.put(SETTINGS, body));
     }
 

@@ -30,8 +30,8 @@ public interface TakeoverApi {
 
     Reply<Done> forgetShutdown(String nodeId);
 
-    /** Sets a persistent setting, and removes the transient one that would hide it. */
-    Reply<Done> setSetting(String key, String value);
+    /** Sets persistent settings, and removes the transient ones that would hide them. */
+    Reply<Done> setSettings(Map<String, String> values);
 
     /** Removes persistent and transient settings. */
     Reply<Done> removeSettings(List<String> keys);

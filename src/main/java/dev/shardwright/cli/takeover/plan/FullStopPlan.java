@@ -34,7 +34,7 @@ final class FullStopPlan {
     /** The way back must also work if the new nodes have not formed a cluster. */
     private static Optional<TakeoverStep> prepare(TakeoverState state) {
         Optional<TakeoverStep> held = state.to() == Side.NEW ? StopRule.checkAll(state) : Optional.empty();
-        return held.or(() -> state.facts()
+        return held.or(() -> Leftovers.requireCompleteSearches(state)).or(() -> state.facts()
                 .filter(facts -> !Leftovers.holdsReplicas(facts))
                 .map(facts ->
                         new TakeoverStep.HoldReplicas("Flush, and allocate no replicas until all nodes are back")));

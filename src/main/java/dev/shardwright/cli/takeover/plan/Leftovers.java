@@ -4,6 +4,7 @@ import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.cli.takeover.source.SourceKind;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,6 +23,9 @@ public final class Leftovers {
     public static final String ALLOCATION = ClusterSettings.PREFIX + "enable";
     public static final String ONLY_PRIMARIES = "primaries";
     public static final String EXCLUDED_NAMES = ClusterSettings.PREFIX + "exclude._name";
+
+    /** Shows that the takeover has turned partial search results off, and not a user. */
+    private static final String SEARCH_MARK = "cluster.metadata.shardwright_takeover";
 
     /** ECK's pods register their own restart, and only ECK removes that. */
     private static final String REASON_OF_ECK_PODS = "pre-stop hook";
@@ -53,6 +58,25 @@ public final class Leftovers {
 
     static boolean holdsReplicas(ClusterFacts facts) {
         return ONLY_PRIMARIES.equals(facts.settings().get(ALLOCATION));
+    }
+
+    /** Lets a search fail that would miss the shards of a stopped node, unless a user has set a value. */
+    static Optional<TakeoverStep> requireCompleteSearches(TakeoverState state) {
+        return state.facts()
+                .filter(facts -> !facts.settings().containsKey(PartialResults.SEARCH))
+                .map(facts -> new TakeoverStep.SetSettings(
+                        "Turn partial search results off until all nodes have moved",
+                        Map.of(PartialResults.SEARCH, "false", SEARCH_MARK, PartialResults.SEARCH)));
+    }
+
+    static Optional<TakeoverStep> allowPartialResults(TakeoverState state) {
+        return state.facts()
+                .filter(facts -> facts.settings().containsKey(SEARCH_MARK))
+                .map(facts -> new TakeoverStep.RemoveSettings(
+                        "Allow partial search results again",
+                        "false".equals(facts.settings().get(PartialResults.SEARCH))
+                                ? List.of(PartialResults.SEARCH, SEARCH_MARK)
+                                : List.of(SEARCH_MARK)));
     }
 
     /** Removes what the move has set, when all nodes are back. */

@@ -27,7 +27,8 @@ final class RollingPlan {
     }
 
     private static TakeoverStep stop(TakeoverState state, Node node) {
-        return AddressSteps.avoid(state, node)
+        return Leftovers.requireCompleteSearches(state)
+                .or(() -> AddressSteps.avoid(state, node))
                 .or(() -> register(state, node))
                 .or(() -> awaitShutdown(state, node))
                 .orElseGet(

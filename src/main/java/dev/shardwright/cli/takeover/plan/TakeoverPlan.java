@@ -97,6 +97,7 @@ public final class TakeoverPlan {
                         .filter(facts -> state.to() == Side.NEW
                                 && facts.health().compareTo(state.record().health()) > 0)
                         .map(facts ->
-                                StopRule.waitForHealth(facts, state.record().health())));
+                                StopRule.waitForHealth(facts, state.record().health())))
+                .or(() -> Leftovers.allowPartialResults(state));
     }
 }

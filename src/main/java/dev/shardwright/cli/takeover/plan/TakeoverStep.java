@@ -2,6 +2,7 @@ package dev.shardwright.cli.takeover.plan;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 
 /** What a takeover does next. The text is a line of its progress. */
 public sealed interface TakeoverStep {
@@ -23,6 +24,8 @@ public sealed interface TakeoverStep {
 
     /** Flushes all indices, and lets the cluster allocate no replicas. */
     record HoldReplicas(String text) implements TakeoverStep {}
+
+    record SetSettings(String text, Map<String, String> values) implements TakeoverStep {}
 
     record RemoveSettings(String text, List<String> keys) implements TakeoverStep {}
 

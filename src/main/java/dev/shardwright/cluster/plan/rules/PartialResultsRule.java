@@ -23,8 +23,23 @@ public final class PartialResultsRule {
                 || s.details().settings().partialResults().off().containsAll(toTurnOff(s))) {
             return Optional.empty();
         }
-        return Optional.of(PendingStep.describe(
-                s, "partial search results are not turned off", "partial search results are being turned off"));
+        return Optional.of(pending(s));
+    }
+
+    /** Why the nodes keep running for now. After a hibernation, some nodes answer before the others have started. */
+    static Optional<String> beforeHibernation(PlanContext s) {
+        if (s.facts().isEmpty() || !acceptsSettings(s) || toTurnOff(s).isEmpty()) {
+            return Optional.empty();
+        }
+        PartialResults actual = s.details().settings().partialResults();
+        return actual.persistent() && actual.off().containsAll(toTurnOff(s))
+                ? Optional.empty()
+                : Optional.of("spec.hibernate is true: " + pending(s));
+    }
+
+    private static String pending(PlanContext s) {
+        return PendingStep.describe(
+                s, "partial search results are not turned off", "partial search results are being turned off");
     }
 
     /** Whether shards are missing while this node restarts. After the restart of the only master, all start again. */
@@ -32,12 +47,14 @@ public final class PartialResultsRule {
         return node.member().isPresent() && (node.holdsShards() || (node.isMasterEligible() && mayLoseMaster(s)));
     }
 
-    /** Whether one restart can leave the cluster without a master. It then also loses its transient settings. */
+    /** Whether the change can leave the cluster without a master. It then also loses its transient settings. */
     public static boolean mayLoseMaster(PlanContext s) {
-        return s.nodes().stream()
-                        .filter(node -> node.isMasterEligible() && node.member().isPresent())
-                        .count()
-                < 3;
+        return s.cluster().getSpec().hibernate()
+                || s.nodes().stream()
+                                .filter(node ->
+                                        node.isMasterEligible() && node.member().isPresent())
+                                .count()
+                        < 3;
     }
 
     /** A read-only cluster and one with a full heap refuse each setting, and a restart can be their only repair. */

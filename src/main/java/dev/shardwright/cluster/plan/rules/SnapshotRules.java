@@ -94,7 +94,8 @@ public final class SnapshotRules {
                 .map(activity -> "SnapshotRunning: the hibernation " + describe(activity, s))
                 .or(() -> isRecent
                         ? Optional.empty()
-                        : Optional.of("spec.hibernate is true: the operator checks whether a snapshot runs"));
+                        : Optional.of("spec.hibernate is true: the operator checks whether a snapshot runs"))
+                .or(() -> PartialResultsRule.beforeHibernation(s));
     }
 
     /** The elected master writes the result. With fewer than three master nodes, the stop of any of them can end its term. */

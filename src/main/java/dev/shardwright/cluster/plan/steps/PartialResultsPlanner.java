@@ -42,7 +42,11 @@ public final class PartialResultsPlanner {
             return Optional.empty();
         }
         PartialResults actual = s.details().settings().partialResults();
-        Set<String> wanted = new HashSet<>(isNeeded(s, plans) ? PartialResultsRule.toTurnOff(s) : Set.of());
+        // Transient settings would not outlast a hibernation, so they are removed first.
+        boolean wouldBeLost =
+                s.cluster().getSpec().hibernate() && !actual.marked().isEmpty() && !actual.persistent();
+        Set<String> wanted =
+                new HashSet<>(isNeeded(s, plans) && !wouldBeLost ? PartialResultsRule.toTurnOff(s) : Set.of());
         if (!mayTurnOff) {
             wanted.retainAll(actual.off());
         }
@@ -53,7 +57,8 @@ public final class PartialResultsPlanner {
         released.removeAll(wanted);
         // Transient settings are preferred, because no snapshot has them.
         boolean persistent = actual.marked().isEmpty() ? PartialResultsRule.mayLoseMaster(s) : actual.persistent();
-        return Optional.of(new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted), Set.copyOf(released), persistent));
+        return Optional.of(
+                new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted), Set.copyOf(released), persistent));
     }
 
     /** Whether the last reading has shown settings of the operator. */
@@ -77,8 +82,10 @@ public final class PartialResultsPlanner {
     }
 
     private static boolean isNeeded(PlanContext s, List<NodePlan> plans) {
-        return plans.stream().anyMatch(plan -> stops(plan, s))
-                || (hasSettings(s.seen()) && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));
+        return s.cluster().getSpec().hibernate()
+                || plans.stream().anyMatch(plan -> stops(plan, s))
+                || (hasSettings(s.seen())
+                        && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));
     }
 
     /** A removed node has no shards. The settings are sent with the registration of a restart, which saves a poll. */
@@ -95,7 +102,9 @@ public final class PartialResultsPlanner {
     private static boolean isAwaited(NodeView node, PlanContext s) {
         State state = node.condition().state();
         boolean isBack = node.member().isPresent() && (state == State.Member || state == State.Unready);
-        boolean matters = node.holdsShards() || (node.isMasterEligible() && s.details().settings().partialResults().persistent());
+        boolean matters = node.holdsShards()
+                || (node.isMasterEligible()
+                        && s.details().settings().partialResults().persistent());
         if (isBack || !matters || !node.hasBeenMember() || node.is(Intent.Remove)) {
             return false;
         }

@@ -1,7 +1,5 @@
 package dev.shardwright.cluster.plan.steps;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.EQL;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.ESQL;
 import static dev.shardwright.base.elasticsearch.search.PartialResults.MARK;
@@ -29,6 +27,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PartialResultsPlannerTest {
     private static final String NODE = "es-data-2";
@@ -45,7 +45,7 @@ class PartialResultsPlannerTest {
     private static Scene withSettings(
             Scene scene, Map<String, String> persistent, Map<String, String> temporary, Map<String, String> defaults) {
         return scene.answers(a -> a.partialResults(PartialResults.of(
-                        new FlatSettings(persistent), new FlatSettings(temporary), new FlatSettings(defaults))));
+                new FlatSettings(persistent), new FlatSettings(temporary), new FlatSettings(defaults))));
     }
 
     private static Scene usual() {
@@ -180,6 +180,21 @@ class PartialResultsPlannerTest {
                         .steps())
                 .as("a value of the user stays")
                 .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(), true));
+    }
+
+    @Test
+    void aHibernationWaitsForPersistentOnes() {
+        Scene before = usual().with("hibernate: true");
+        assertThat(before.steps()).containsExactly(new TurnOffPartialResults(Set.of(SEARCH), Set.of(), true));
+        assertThat(before.plan().pools()).allMatch(pool -> pool.replicas() > 0);
+
+        Scene after = cluster(OURS, Map.of(), Map.of()).with("hibernate: true");
+        assertThat(after.steps()).isEmpty();
+        assertThat(after.plan().pools()).allMatch(pool -> pool.replicas() == 0);
+
+        assertThat(turnedOff().with("hibernate: true").steps())
+                .as("transient ones would be lost")
+                .containsExactly(ON);
     }
 
     @Test
