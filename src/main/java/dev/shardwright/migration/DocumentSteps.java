@@ -65,6 +65,7 @@ final class DocumentSteps {
             context.target().require(source);
             detachRemoved(source);
             copy.handOver();
+            context.aliases().hideRemoved();
             context.write(context.status().toBuilder()
                     .pendingPolicies(context.policies().pending(source))
                     .build());

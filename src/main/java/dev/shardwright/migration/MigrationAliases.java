@@ -128,4 +128,17 @@ record MigrationAliases(MigrationContext context) {
                 .removedOnSource(removed.stream().filter(names::has).sorted().toList())
                 .build());
     }
+
+    /** Hides the copies that {@link #detachRemoved} has named, so that no pattern of the application finds them. */
+    void hideRemoved() {
+        List<String> removed = context.status().removedOnSource();
+        if (removed.isEmpty()) {
+            return;
+        }
+        TargetCluster target = context.clusters().target();
+        MigrationClusters.namesIn(target).indices().stream()
+                .filter(removed::contains)
+                .forEach(index ->
+                        target.require(api -> api.putSettings(index, Map.of("index.hidden", Optional.of("true")))));
+    }
 }

@@ -10,8 +10,10 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.plan.check.MigrationFindings;
+import dev.shardwright.migration.plan.check.PartialViewRule;
 import dev.shardwright.migration.plan.check.PrivilegeRule;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,22 @@ record PrivilegeCheck(MigrationSpec spec, MigrationClusters clusters, MigrationF
         PrivilegeRule rule = PrivilegeRule.ofSource(spec);
         if (!ask(clusters.source(), both.source(), rule, both.selection().names())) {
             tryToRead(both.indices());
+        } else if (spec.copiesDocuments()) {
+            requireWholeDocuments(both.selection().names());
+        }
+    }
+
+    private void requireWholeDocuments(List<String> indices) {
+        List<String> limited = clusters.source()
+                .attempt(api -> api.inventoryApi().grants())
+                .map(grants -> PartialViewRule.limited(indices, grants))
+                .orElse(List.of());
+        if (!limited.isEmpty()) {
+            findings.obstacle(
+                    ConnectionReason.Unauthorized,
+                    "the user of the source sees only some documents or fields of " + ShortList.of(limited)
+                            + ", so the copy would lack the others. Give the user in the Secret of spec.source.external"
+                            + " a role that reads them without query and field_security");
         }
     }
 

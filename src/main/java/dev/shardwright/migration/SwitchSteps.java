@@ -45,6 +45,7 @@ final class SwitchSteps {
             if (context.spec().copiesDocuments()) {
                 context.documents().handOver();
             }
+            context.aliases().hideRemoved();
             Map<String, Long> operations = new TargetWrites(context).atSwitch();
             requireSameAliases();
             Optional<String> changed = context.changedIndex();

@@ -5,9 +5,11 @@ import static dev.shardwright.migration.plan.DefinitionContent.POLICY;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.ErrorText;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
@@ -24,6 +26,8 @@ import dev.shardwright.migration.plan.MarkedIndicesRule;
 import dev.shardwright.migration.plan.MarkedIndicesRule.Accepted;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Instant;
@@ -161,14 +165,23 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     /** A skipped policy that the target lacks. Its indices have its name, so they need nothing else. */
-    private static String lacking(List<PendingPolicy> named, Set<String> policies) {
+    private String lacking(List<PendingPolicy> named, Set<String> policies) {
         List<PendingPolicy> lacking = named.stream()
                 .filter(policy -> !policies.contains(policy.name()))
                 .toList();
         return lacking.isEmpty()
                 ? ""
                 : ". The target lacks these lifecycle policies, so their indices neither roll over nor expire until you"
-                        + " create them there: " + list(lacking);
+                        + " create them there: " + list(lacking) + ". With the policy in a file, that is: "
+                        + creation(lacking.getFirst().name());
+    }
+
+    private String creation(String policy) {
+        MigrationSide target = migration.getSpec().target();
+        return new Commands(
+                        new SnapshotLocation(target.clusterRef(), target.external(), null, null),
+                        migration.getMetadata().getNamespace())
+                .request("PUT", "/_ilm/policy/" + UrlText.of(policy), "@policy.json");
     }
 
     /** Only an answer of the source refuses a policy of a mark. Without one, the names must show all, or the workflow waits. */

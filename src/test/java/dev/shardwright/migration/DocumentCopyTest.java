@@ -69,6 +69,7 @@ class DocumentCopyTest {
         assertThat(world.result()).startsWith("True Switched 8 documents");
         world.assertCopied("logs", "orders", "goods-2");
         assertThat(world.target.indices.get("goods-1").aliases).isEmpty();
+        assertThat(world.target.indices.get("goods-1").settings).containsEntry("index.hidden", "true");
         assertThat(world.status().removedOnSource()).containsExactly("goods-1");
         world.assertNothingIsLeft();
     }

@@ -53,6 +53,8 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
     /** The actions that the user may not run; empty if the server does not say this. */
     Optional<Set<String>> deniedActions = Optional.of(Set.of());
 
+    List<Grant> grants = List.of(new Grant(List.of("*"), List.of("all"), false, false));
+
     FakeDefinitions() {
         Stream.of(Stored.values()).forEach(kind -> names.put(kind, Set.of()));
     }
@@ -181,5 +183,10 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
                 ofIndices.stream()
                         .filter(deniedActions.get()::contains)
                         .collect(Collectors.toMap(action -> action, action -> Set.copyOf(indices)))));
+    }
+
+    @Override
+    public Reply<Outcome<List<Grant>>> grants() {
+        return accepted(grants);
     }
 }

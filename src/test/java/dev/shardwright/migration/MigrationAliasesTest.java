@@ -56,6 +56,8 @@ class MigrationAliasesTest {
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
         assertThat(behindAlias()).containsExactly("goods-2");
         assertThat(migration.target.indices.get("goods-1").documents).hasSize(3);
+        assertThat(migration.target.indices.get("goods-1").settings).containsEntry("index.hidden", "true");
+        assertThat(migration.target.indices.get("goods-2").settings).doesNotContainKey("index.hidden");
         assertThat(migration.status().removedOnSource()).containsExactly("goods-1");
         assertThat(migration.condition("Succeeded").getMessage()).contains("without aliases: goods-1");
     }

@@ -153,7 +153,10 @@ class MigrationLifecycleTest {
         migration.stopAfter(1_800);
         assertThat(migration.migrate()).isTrue();
         assertThat(migration.condition("Succeeded").getMessage())
-                .contains("neither roll over nor expire until you create them there: month (logs, orders)");
+                .contains(
+                        "neither roll over nor expire until you create them there: month (logs, orders)",
+                        "PUT /_ilm/policy/month",
+                        "@policy.json");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.MigrationStatus.LeftBehind;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.inventory.InventoryApi;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi.Stored;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity.Distribution;
 import dev.shardwright.fakes.FakeIndex;
@@ -215,6 +216,15 @@ class MigrationPreflightTest {
     void aMissingPrivilegeIsNamed(String denied, String text) {
         migration.sourceDefinitions.deniedActions = Optional.of(Set.of(denied.split(" ")));
         assertThat(refusal("Unauthorized")).contains(text);
+    }
+
+    @Test
+    void aUserWhoSeesOnlySomeFieldsCannotCopyDocuments() {
+        DocumentWorld world = new DocumentWorld(1);
+        world.change(Migrations.withSecret(world.copy()));
+        world.sourceDefinitions.grants = List.of(new InventoryApi.Grant(List.of("*"), List.of("all"), false, true));
+        assertThat(world.run(5).result())
+                .contains("Unauthorized", "sees only some documents or fields of logs, orders");
     }
 
     @Test

@@ -242,7 +242,7 @@ public final class MigrationStatusFactory {
                 : ". The source no longer has these indices, which stay on the target without "
                         + (copiesDocuments() ? "lifecycle policies and without " : "") + "aliases: "
                         + ShortList.of(before.removedOnSource())
-                        + ". They can be incomplete, and patterns still find them: delete those that you do not need";
+                        + ". They are hidden from patterns, and can be incomplete: delete those that you do not need";
     }
 
     /** The Migration has failed, and its changes are being set back, if there are any. */

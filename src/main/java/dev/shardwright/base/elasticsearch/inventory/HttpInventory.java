@@ -147,6 +147,28 @@ public record HttpInventory(ExactNameClient client) implements InventoryApi {
                 .refusable());
     }
 
+    @Override
+    public Reply<Outcome<List<Grant>>> grants() {
+        return client.ask(Request.get("/_security/user/_privileges", ObjectNode.class, HttpInventory::grants)
+                .as(Limits.Kind.TABLE)
+                .refusable());
+    }
+
+    private static List<Grant> grants(ObjectNode answer) {
+        require(answer.path("indices").isArray(), "it lists no privileges");
+        return answer.path("indices")
+                .valueStream()
+                .map(entry -> new Grant(
+                        entry.path("names").valueStream().map(JsonNode::asText).toList(),
+                        entry.path("privileges")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
+                        entry.has("query"),
+                        entry.has("field_security")))
+                .toList();
+    }
+
     private static Denied denied(ObjectNode answer) {
         require(answer.path("cluster").isObject() && answer.path("index").isObject(), "it lists no privileges");
         Map<String, Set<String>> ofIndices = new TreeMap<>();

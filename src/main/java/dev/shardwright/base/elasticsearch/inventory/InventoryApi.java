@@ -29,6 +29,16 @@ public interface InventoryApi {
      */
     Reply<Outcome<Denied>> denied(List<String> ofCluster, List<String> indices, List<String> ofIndices);
 
+    /** What the roles of the user grant on indices. Only Elasticsearch with security answers this. */
+    Reply<Outcome<List<Grant>>> grants();
+
+    /**
+     * One entry of a role.
+     *
+     * @param names patterns of indices. One between slashes is a regular expression
+     */
+    record Grant(List<String> names, List<String> privileges, boolean hidesDocuments, boolean hidesFields) {}
+
     /** @param ofIndices the indices on which each action is denied */
     record Denied(Set<String> ofCluster, Map<String, Set<String>> ofIndices) {}
 }

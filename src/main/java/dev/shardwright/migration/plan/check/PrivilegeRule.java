@@ -82,6 +82,7 @@ public record PrivilegeRule(String side, List<String> ofCluster, Map<String, Str
     public String unknown() {
         return "the " + side + " does not say what its user may do, so a missing permission shows only when it is"
                 + " needed. The user needs "
-                + Stream.concat(ofCluster.stream(), ofIndices.keySet().stream()).collect(Collectors.joining(", "));
+                + Stream.concat(ofCluster.stream(), ofIndices.keySet().stream()).collect(Collectors.joining(", "))
+                + (ofCluster.isEmpty() ? ". The copy lacks the documents and fields that its roles hide" : "");
     }
 }

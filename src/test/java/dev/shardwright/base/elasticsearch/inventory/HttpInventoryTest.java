@@ -68,6 +68,17 @@ class HttpInventoryTest extends OneDataServerTest {
         assertThat(failure(denied()).problem()).isEqualTo(FailureKind.MALFORMED);
     }
 
+    @Test
+    void readsWhatTheRolesHide() {
+        server.answers(200, """
+                {"indices":[{"names":["a*"],"privileges":["read"],"query":["{}"],"allow_restricted_indices":false},
+                  {"names":["b"],"privileges":["all"],"field_security":[{"grant":["x"]}]}]}""");
+        assertThat(acceptedValue(api.inventoryApi().grants()))
+                .containsExactly(
+                        new InventoryApi.Grant(List.of("a*"), List.of("read"), true, false),
+                        new InventoryApi.Grant(List.of("b"), List.of("all"), false, true));
+    }
+
     private Reply<Outcome<InventoryApi.Denied>> denied() {
         return api.inventoryApi().denied(List.of("put", "get"), List.of("a", "b"), List.of("read", "block"));
     }
