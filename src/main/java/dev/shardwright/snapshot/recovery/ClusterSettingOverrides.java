@@ -52,6 +52,18 @@ public record ClusterSettingOverrides(TargetCluster cluster) {
         }
     }
 
+    /** Removes the settings with which a copy would call the systems of production. Their values can be secrets. */
+    public List<String> removeAddresses() {
+        List<String> lines = persistent().keySet().stream()
+                .filter(key -> Isolation.REMOVED.stream().anyMatch(key::startsWith))
+                .map(key -> line(key, "...", "removed from this copy"))
+                .toList();
+        // Elasticsearch does not show all of them.
+        cluster.require(api -> api.resetPersistentSettings(
+                Isolation.REMOVED.stream().map(prefix -> prefix + "*").collect(Collectors.toSet())));
+        return lines;
+    }
+
     /** An entry of status.overridden. */
     public static String line(String key, String value, String how) {
         return ShortText.of(key + ": " + value, 200) + " (" + how + ")";

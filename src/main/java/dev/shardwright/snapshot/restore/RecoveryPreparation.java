@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The beginning of each attempt of a recovery. It removes what failed ones have left, and restores the global state and the
@@ -179,11 +178,8 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         }
         features.start();
         List<String> overridden = new ClusterSettingOverrides(cluster()).override(tuning.changedRate(), at.isCopy());
-        if (isIsolated) {
-            cluster()
-                    .require(api -> api.resetPersistentSettings(Isolation.REMOVED.stream()
-                            .map(prefix -> prefix + "*")
-                            .collect(Collectors.toSet())));
+        if (isIsolated || (at.isCopy() && !at.spec().featureStates().contains("security"))) {
+            overridden.addAll(new ClusterSettingOverrides(cluster()).removeAddresses());
         }
         marks.keySet().stream()
                 .filter(name -> name.startsWith(DoubtMarks.PREFIX))

@@ -3,9 +3,13 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.base.kubernetes.LoggedDecisions;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.recovery.RecoveryPause;
@@ -317,6 +321,27 @@ class RecoveryAttemptTest {
         assertThat(endsWith("NotVerified")).contains("Not restored: b");
         assertThat(world.cluster.persistentSettings).isEmpty();
         assertThat(world.cluster.runsPolicies).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, '[]', false", "true, '[security]', true", "false, '[]', true"})
+    void aCopyWithoutSecurityGetsNoAddressOfAnotherSystem(boolean readOnly, String features, boolean keeps) {
+        world = world("featureStates: " + features);
+        world.store(".security-7", 1).system = true;
+        SnapshotRepository repository = world.repository.orElseThrow();
+        repository.setSpec(Json.convert(
+                ((ObjectNode) Json.tree(repository.getSpec())).put("readOnly", readOnly),
+                SnapshotRepositorySpec.class));
+        world.stored().persistentSettings.put("xpack.monitoring.exporters.a.host", new TextNode("https://prod"));
+        world.stored().persistentSettings.put("search.max_buckets", new TextNode("7"));
+
+        assertThat(world.restoreUnchecked()).isTrue();
+
+        assertThat(world.cluster.persistentSettings).containsKey("search.max_buckets");
+        assertThat(world.cluster.persistentSettings.containsKey("xpack.monitoring.exporters.a.host"))
+                .isEqualTo(keeps);
+        assertThat(world.succeeded().getMessage().contains("xpack.monitoring.exporters.a.host"))
+                .isEqualTo(!keeps);
     }
 
     @Test
