@@ -15,8 +15,8 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.TestPlugin;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.e2e.harness.versions.ElasticsearchImage;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ILM runs a policy with the roles of its writer. The stand-in for ILM tries a rollover with them. */
+/** ILM runs a policy with the roles of its writer. Elastic's ILM rolls over by itself, and our stand-in on request. */
 @EndToEnd
 @Tag("full")
 @DisplayName("ILM policies of a ClusterContent")
 class PoliciesRunTest {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String POLICY =
-            "lifecyclePolicies: {%s: {phases: {hot: {actions: {rollover: {max_age: 1d}}}}}}\n";
+            "lifecyclePolicies: {%s: {phases: {hot: {actions: {rollover: {max_docs: 1}}}}}}\n";
     private static final String ALIAS = "{\"alias\": \"logs\"}";
     private static final String PASSWORD = "of-the-deployer";
 
@@ -64,7 +64,6 @@ class PoliciesRunTest {
     }
 
     private void theFirstPolicyRunsAtOnce(String version, TestNamespaces namespaces, Operator operator) {
-        TestPlugin.requireFor("a step of ILM on request");
         ClusterManifest manifest = ClusterManifest.load("single").withVersion(version);
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("policies");
@@ -72,6 +71,10 @@ class PoliciesRunTest {
         cluster = namespace.apply(manifest).awaitGreen();
         elastic = cluster.elastic();
         pods = cluster.incarnations();
+        if (ElasticsearchImage.hasRealModules()) {
+            elastic.send(
+                    "PUT", "/_cluster/settings", "{\"persistent\": {\"indices.lifecycle.poll_interval\": \"1s\"}}");
+        }
         elastic.send("PUT", "/_template/logs", """
                 {"index_patterns": ["logs-*"], "settings": {"number_of_replicas": 0}}""");
         elastic.send("PUT", "/logs-000001", "{\"aliases\": {\"logs\": {\"is_write_index\": true}}}");
@@ -96,7 +99,10 @@ class PoliciesRunTest {
         JsonNode policy = elastic.get("/_ilm/policy/own").at("/own/policy");
         policy.withObject("/_meta").retain("shardwright_owner");
         deployerWith("shardwright_operator").send("PUT", "/_ilm/policy/own", "{\"policy\": " + policy + "}");
-        assertThat(elastic.refusal("POST", "/_test/ilm/own/rollover", ALIAS)).contains("unauthorized");
+        if (!ElasticsearchImage.hasRealModules()) {
+            assertThat(elastic.refusal("POST", "/_test/ilm/own/rollover", ALIAS))
+                    .contains("unauthorized");
+        }
 
         Waiting.until("the third version", LIMIT, () -> "" + version("own"), () -> version("own") == 3);
         assertRuns("own");
@@ -158,7 +164,21 @@ class PoliciesRunTest {
 
     private void assertRuns(String policy) {
         int indices = elastic.get("/_alias/logs").size();
-        elastic.send("POST", "/_test/ilm/" + policy + "/rollover", ALIAS);
+        String last = "/logs-%06d".formatted(indices);
+        if (ElasticsearchImage.hasRealModules()) {
+            elastic.send("PUT", last + "/_settings", """
+                    {"index.lifecycle.name": "%s", "index.lifecycle.rollover_alias": "logs"}""".formatted(policy));
+            elastic.send("POST", "/logs/_doc?refresh", "{}");
+            Waiting.until(
+                    "the rollover",
+                    LIMIT,
+                    () -> elastic.get(last + "/_ilm/explain").toString(),
+                    () -> elastic.get("/_alias/logs").size() > indices);
+            // A policy that is in use cannot be deleted.
+            elastic.send("POST", last + "/_ilm/remove", null);
+        } else {
+            elastic.send("POST", "/_test/ilm/" + policy + "/rollover", ALIAS);
+        }
         assertThat(elastic.get("/_alias/logs")).hasSize(indices + 1);
     }
 }

@@ -105,7 +105,8 @@ class EmptyClusterRestoreTest {
     }
 
     @Test
-    @DisplayName("Restore into an empty cluster: the retention of a data stream is disabled")
+    @DisplayName(
+            "Restore into an empty cluster: the retention of a data stream stays on, and passes over the restored indices")
     @NeedsModules("data-streams")
     void retention(TestNamespaces namespaces, Operator operator) {
         startClusters(namespaces, operator);
@@ -119,7 +120,9 @@ class EmptyClusterRestoreTest {
 
         resources.await(Restore.class, "all", "Succeeded", "True", "Verified", SOON);
         assertThat(to.get("/_data_stream/" + STREAM + "/_lifecycle").findValuesAsText("enabled"))
-                .containsExactly("false");
+                .containsExactly("true");
+        assertThat(resources.get(Restore.class, "all").getStatus().lifecycles().message())
+                .contains("No lifecycle deletes", ".ds-" + STREAM);
         assertThat(to.count(STREAM)).isEqualTo(DOCUMENTS);
     }
 

@@ -112,7 +112,7 @@ class OverwriteInUseTest {
         api.send("POST", "/events-left/_rollover", null);
         write("events-left", 30);
         assertThat(restore("whole", IN_PLACE + "indices: [events-left]", "False", "IndexConflict"))
-                .endsWith("Overwrite: " + index);
+                .contains("Overwrite: " + index + ". ");
         api.send("DELETE", "/" + index, null);
 
         sendPrinted(restore("left", IN_PLACE + "indices: [" + index + "]", "True", "Verified"));

@@ -148,7 +148,12 @@ class RealIndicesTest {
                 lifecyclePolicies: Keep
                 """);
 
-        assertThat(awaitResult("held", "True", "Verified")).startsWith("15 documents in 5 indices");
+        // The result is checked by counting, which needs the indices without their blocks.
+        Waiting.until(
+                "the end of the Restore",
+                SOON,
+                () -> resources.state(Restore.class, "held", "Succeeded"),
+                () -> resources.get(Restore.class, "held").hasFinished());
         for (String block : blocks.subList(0, 3)) {
             String index = "held-" + block;
             assertThat(api.get("/_cluster/state/metadata/" + index)
@@ -159,6 +164,7 @@ class RealIndicesTest {
                     .isEqualTo("true");
             api.send("PUT", "/" + index + "/_settings", "{\"index.blocks." + block + "\": null}");
         }
+        assertThat(awaitResult("held", "True", "Verified")).startsWith("15 documents in 5 indices");
     }
 
     @Test
@@ -212,7 +218,7 @@ class RealIndicesTest {
         assertThat(awaitResult("geo", "False", "NoMatchingNode"))
                 .startsWith(
                         "no node of the cluster may hold geo, because of index.routing.allocation.require.temp: hot.")
-                .endsWith("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
+                .contains("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
         assertThat(api.refusal("GET", "/geo", null)).contains("index_not_found_exception");
 
         resources.apply(

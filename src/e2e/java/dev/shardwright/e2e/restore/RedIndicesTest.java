@@ -23,6 +23,7 @@ import dev.shardwright.witness.ApplicationClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -140,11 +141,13 @@ class RedIndicesTest {
         assertThat(plugin(shop, "snapshots", "backups")).containsPattern(snapshot + " .* SUCCESS .*orders");
         restore(shop, why);
 
-        shop.await("a choice without the restored indices", () -> choice(shop)
-                .filter(now -> now.restores().isEmpty() && !now.lacking().isEmpty())
-                .isPresent());
-        String rest = why(shop);
-        assertThat(rest).doesNotContain("kind: Restore");
+        // The operator searches again each time that an index turns green.
+        AtomicReference<String> last = new AtomicReference<>();
+        shop.await("advice without the restored indices", () -> {
+            last.set(why(shop));
+            return last.get().contains("No usable snapshot") && !last.get().contains("kind: Restore");
+        });
+        String rest = last.get();
         rest.substring(rest.indexOf("No usable snapshot")).lines().skip(1).forEach(index -> cluster.elastic()
                 .send("POST", "/_cluster/reroute", """
                         {"commands": [{"allocate_empty_primary": {"index": "%s", "shard": 0, "node": "%s", "accept_data_loss": true}}]}
