@@ -8,6 +8,7 @@ import dev.shardwright.api.Legacy;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.definition.PolicyWriter;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.content.plan.ContentPlan;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
     private static final String MARK = "shardwright_privileges_checked";
     private static final String ALL = "*";
-    private static final String POLICY = "index.lifecycle.name";
 
     /** @param isExternal false for an ElasticCluster, whose roles the operator defines for good */
     static PolicyAccess of(Declared spec, boolean isExternal, TargetCluster cluster) {
@@ -111,7 +111,7 @@ record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
     }
 
     private static Optional<String> policyIn(JsonNode index) {
-        return Optional.ofNullable(Bodies.indexSettings(index.path("settings")).get(POLICY))
+        return Optional.ofNullable(Bodies.indexSettings(index.path("settings")).get(PolicyState.POLICY))
                 .map(JsonNode::asText);
     }
 

@@ -3,6 +3,7 @@ package dev.shardwright.content.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.Difference;
 import dev.shardwright.content.plan.objects.ObjectChange;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Compares the declared settings with those of an existing index. Some belong to somebody else by now. */
 public final class IndexSettingRule {
-    private static final String POLICY = "index.lifecycle.name";
     private static final String SHARDS = "index.number_of_shards";
     private static final String REPLICAS = "index.number_of_replicas";
     private static final String TIER = "index.routing.allocation.include._tier_preference";
@@ -28,7 +28,7 @@ public final class IndexSettingRule {
         Map<String, JsonNode> changed = new LinkedHashMap<>();
         Bodies.indexSettings(settings).forEach((key, value) -> {
             boolean isSet = isSet(key, value, index);
-            boolean hadPolicy = key.equals(POLICY) && changes.hasHad("policy " + value.asText(), isSet);
+            boolean hadPolicy = key.equals(PolicyState.POLICY) && changes.hasHad("policy " + value.asText(), isSet);
             if (isSet) {
                 return;
             }
@@ -86,14 +86,15 @@ public final class IndexSettingRule {
      * @param hadPolicy whether the index has had the declared lifecycle policy
      */
     private static Optional<String> leftAlone(String key, JsonNode value, StoredIndex index, boolean hadPolicy) {
-        boolean hasPolicy =
-                index.setting(POLICY).filter(name -> !name.isEmpty()).isPresent();
+        boolean hasPolicy = index.setting(PolicyState.POLICY)
+                .filter(name -> !name.isEmpty())
+                .isPresent();
         if (key.startsWith("index.blocks.")
                 && index.setting(key).filter("true"::equals).isPresent()
                 && !value.asBoolean()) {
             return Optional.of("a block is never removed, because a Migration or an IndexLifecycle may need it");
         }
-        if (key.equals(POLICY) && hadPolicy && !hasPolicy) {
+        if (key.equals(PolicyState.POLICY) && hadPolicy && !hasPolicy) {
             return Optional.of("the policy was removed, for example by a Restore, and could delete the index");
         }
         if (hasPolicy

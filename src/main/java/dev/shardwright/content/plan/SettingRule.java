@@ -1,6 +1,5 @@
 package dev.shardwright.content.plan;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.content.ContentReason;
@@ -15,6 +14,7 @@ import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Observed;
 import dev.shardwright.content.plan.objects.Section;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -84,7 +84,8 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
 
     /** The operator removes its setting for a restart as soon as it sees the value of a user. */
     private static boolean isOfRestart(ObjectId id, Map<String, JsonNode> settings) {
-        return PartialResults.listedIn(Optional.ofNullable(settings.get(PartialResults.MARK)).map(JsonNode::asText))
+        return PartialResults.listedIn(
+                        Optional.ofNullable(settings.get(PartialResults.MARK)).map(JsonNode::asText))
                 .contains(id.name());
     }
 }

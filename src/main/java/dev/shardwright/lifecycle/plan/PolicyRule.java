@@ -2,12 +2,12 @@ package dev.shardwright.lifecycle.plan;
 
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.lifecycle.plan.age.IndexFacts;
 import java.util.Optional;
 
 /** Never changes an index that Elasticsearch or OpenSearch manages itself. */
 final class PolicyRule {
-    private static final String ILM = "index.lifecycle.name";
 
     private PolicyRule() {}
 
@@ -18,7 +18,7 @@ final class PolicyRule {
             return Optional.of("it is not known whether it has a lifecycle policy of OpenSearch");
         }
         return policy.map(name -> "it has the lifecycle policy " + name + " of OpenSearch (ISM)")
-                .or(() -> Optional.ofNullable(index.settings().get(ILM))
+                .or(() -> Optional.ofNullable(index.settings().get(PolicyState.POLICY))
                         .filter(name -> !name.isBlank())
                         .map(name -> "it has the lifecycle policy " + name + " of Elasticsearch (ILM)"))
                 .or(() -> facts.stream(index.name())

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.verification;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,6 @@ public record IndexOrigin(
         Map<String, String> allocation,
         Boolean readOnly,
         Mount mount) {
-    private static final String POLICY = "index.lifecycle.name";
     private static final String BLOCK = "index.blocks.write";
     private static final String ALLOCATION = "index.routing.allocation.";
     private static final List<String> FILTERS = List.of("require.", "include.", "exclude.");
@@ -65,7 +65,7 @@ public record IndexOrigin(
         });
         return new IndexOrigin(
                 index.createdVersion(),
-                index.settings().get(POLICY),
+                index.settings().get(PolicyState.POLICY),
                 aliases,
                 allocation,
                 Boolean.parseBoolean(index.settings().get(BLOCK)),

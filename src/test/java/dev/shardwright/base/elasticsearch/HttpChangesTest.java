@@ -72,7 +72,8 @@ class HttpChangesTest extends OneServerTest {
     @Test
     void searchSettingsAndTheirMarkChangeInOneRequest() {
         server.answers(200, DetailAnswers.ACKNOWLEDGED);
-        assertThat(api.turnOffPartialResults(Set.of("b", "a"), Set.of("c"), false).asOptional())
+        assertThat(api.turnOffPartialResults(Set.of("b", "a"), Set.of("c"), false)
+                        .asOptional())
                 .isPresent();
         assertThat(server.sent())
                 .singleElement()

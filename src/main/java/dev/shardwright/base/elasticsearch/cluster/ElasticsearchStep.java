@@ -39,7 +39,8 @@ public sealed interface ElasticsearchStep {
     }
 
     /** Turns exactly these settings for partial search results off, and removes the operator's value of the released ones. */
-    record TurnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) implements ElasticsearchStep {
+    record TurnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent)
+            implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
             return api.turnOffPartialResults(settings, released, persistent);

@@ -1,6 +1,7 @@
 package dev.shardwright.base.elasticsearch.snapshot;
 
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,6 @@ public record NewRestore(
         Map<String, String> settings) {
     /** Marks a test copy with the UID of its Restore. No node has this attribute, so the filter has no effect. */
     public static final String COPY_OF = "index.routing.allocation.exclude.shardwright_test";
-
-    private static final String POLICY = "index.lifecycle.name";
 
     /** A restore with the settings that the snapshot has. */
     public NewRestore(
@@ -111,7 +110,7 @@ public record NewRestore(
     public static NewRestore of(RestoreSpec spec, List<String> indices) {
         Set<String> leftOut = new LinkedHashSet<>(spec.ignoreIndexSettings());
         if (spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove) {
-            leftOut.add(POLICY); // a setting that no index has is ignored
+            leftOut.add(PolicyState.POLICY); // a setting that no index has is ignored
         }
         if (spec.rename() != null) {
             leftOut.add(COPY_OF); // a test copy that a user keeps under another name must be in backups
