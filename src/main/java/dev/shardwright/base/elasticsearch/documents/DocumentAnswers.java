@@ -174,6 +174,7 @@ final class DocumentAnswers {
                             error.path("type").asText().equals("index_closed_exception")
                                     ? Effect.LATER
                                     : Effect.REFUSED;
+                        case 404, 500 -> Effect.FAILED;
                         default -> Effect.LATER;
                     };
             return new WriteResult(effect, effect == Effect.CONFLICT ? "" : words(error));

@@ -6,6 +6,16 @@ import dev.shardwright.base.elasticsearch.index.DocumentKey;
 public sealed interface DocumentWrite {
     DocumentKey key();
 
+    /** The size of its document. */
+    default int bytes() {
+        return switch (this) {
+            case Create create -> create.source().length();
+            case Replace replace -> replace.source().length();
+            case Put put -> put.source().length();
+            case Delete delete -> 0;
+        };
+    }
+
     /** Writes a document if its shard has none with this ID. */
     record Create(DocumentKey key, SourceBytes source) implements DocumentWrite {}
 

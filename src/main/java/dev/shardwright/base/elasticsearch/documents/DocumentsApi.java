@@ -2,6 +2,7 @@ package dev.shardwright.base.elasticsearch.documents;
 
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.elasticsearch.layout.WriteState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** The requests of a copy of documents. Each gives a complete answer, or throws a {@link DocumentsException}. */
+/**
+ * The requests of a copy of documents. Each gives a complete answer, or throws a {@link DocumentsException}. No search
+ * pipeline runs for them.
+ */
 public interface DocumentsApi {
     /** The most bytes that an answer can have. */
     int LARGEST_ANSWER = 64 << 20;
@@ -22,7 +26,13 @@ public interface DocumentsApi {
      * @param highest that of the last operation; -1 if there was none
      * @param history the UUID of the history to which these numbers belong; empty if the server does not show it
      */
-    record Checkpoints(long global, long highest, String history) {}
+    record Checkpoints(long global, long highest, String history) {
+        /** See {@link WriteState#history}. */
+        public static String historyOf(List<Checkpoints> shards) {
+            return WriteState.historyOf(
+                    shards.stream().map(Checkpoints::history).toList());
+        }
+    }
 
     /** Sequence numbers, including both ends. */
     record SeqRange(long from, long to) {}
@@ -42,6 +52,12 @@ public interface DocumentsApi {
     /** Has one element for each shard. */
     List<Checkpoints> checkpoints(String index);
 
+    /** What an index is, and how far its writes have come. */
+    record Statistics(String uuid, List<Checkpoints> shards) {}
+
+    /** By index, with few requests. One is left out if it is missing, or if the answer about it is not complete. */
+    Map<String, Statistics> statistics(List<String> indices);
+
     /** Makes all operations visible to searches, on all copies. */
     void refresh(String index);
 
@@ -60,6 +76,15 @@ public interface DocumentsApi {
      */
     List<StoredDocument> read(
             String index, int shard, List<SeqRange> ranges, Set<String> known, int size, int mostBytes);
+
+    /** The key of the first document that {@link #read} would give. */
+    Optional<DocumentKey> firstKey(String index, int shard, List<SeqRange> ranges, Set<String> known);
+
+    /**
+     * The documents with these IDs in the shard of one key, as a search sees them. It can leave some out. This costs the
+     * server far less than {@link #get}.
+     */
+    List<StoredDocument> find(String index, DocumentKey inShardOf, Collection<String> ids, int mostBytes);
 
     /** The sequence numbers of documents with these IDs, as a search sees them. It can leave some out. */
     Map<DocumentKey, Long> locate(String index, OptionalInt shard, Collection<String> ids);

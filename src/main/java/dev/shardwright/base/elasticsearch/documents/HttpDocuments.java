@@ -10,6 +10,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.documents.DocumentAnswers.Search;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
 import dev.shardwright.base.elasticsearch.http.ClusterClient;
+import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
@@ -49,6 +50,16 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
 
     /** Since 9.2, Elasticsearch leaves vectors out of a source unless it is asked for them. */
     private static final String VECTORS = "_source_exclude_vectors";
+
+    /** The default search pipeline of an index of OpenSearch can hide or change documents. */
+    private static final String PIPELINE = "search_pipeline";
+
+    /** A recent server refuses a query with more IDs than {@link #MOST_HITS}, and an ID can have two documents. */
+    private static final int MOST_IDS = MOST_HITS / 2;
+
+    private static final String STATISTICS =
+            "_stats/docs?level=shards&filter_path=indices.*.uuid,indices.*.shards.*.routing,"
+                    + "indices.*.shards.*.seq_no,indices.*.shards.*.commit.user_data.history_uuid";
 
     private final ClusterClient client;
     private final IntConsumer received;
@@ -92,17 +103,41 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
 
     @Override
     public List<Checkpoints> checkpoints(String index) {
-        String request = "_stats/docs?level=shards&filter_path=indices.*.shards.*.routing,indices.*.shards.*.seq_no,"
-                + "indices.*.shards.*.commit.user_data.history_uuid";
-        return ask("GET", path(index, request), null, body -> {
-            JsonNode shards = tree(body).path("indices").path(index).path("shards");
-            require(!shards.isEmpty(), "no shard of index " + index + " has answered");
-            List<Checkpoints> all = new ArrayList<>();
-            for (int shard = 0; shard < shards.size(); shard++) {
-                all.add(ofPrimary(shards.path(String.valueOf(shard)), "shard " + shard + " of index " + index));
+        return ask(
+                "GET",
+                path(index, STATISTICS),
+                null,
+                body -> checkpoints(index, tree(body).path("indices").path(index)));
+    }
+
+    @Override
+    public Map<String, Statistics> statistics(List<String> indices) {
+        Map<String, Statistics> all = new HashMap<>();
+        for (List<String> part : ExactNameClient.parts(indices)) {
+            String request = "/" + ExactNameClient.encoded(part) + "/" + STATISTICS + "&ignore_unavailable=true";
+            JsonNode answer = ask("GET", request, null, HttpDocuments::tree).path("indices");
+            for (String index : part) {
+                try {
+                    all.put(
+                            index,
+                            new Statistics(
+                                    answer.path(index).path("uuid").asText(), checkpoints(index, answer.path(index))));
+                } catch (DocumentsException | MalformedAnswerException e) {
+                    // A request about this index alone says what is wrong.
+                }
             }
-            return all;
-        });
+        }
+        return all;
+    }
+
+    private static List<Checkpoints> checkpoints(String index, JsonNode statistics) {
+        JsonNode shards = statistics.path("shards");
+        require(!shards.isEmpty(), "no shard of index " + index + " has answered");
+        List<Checkpoints> all = new ArrayList<>();
+        for (int shard = 0; shard < shards.size(); shard++) {
+            all.add(ofPrimary(shards.path(String.valueOf(shard)), "shard " + shard + " of index " + index));
+        }
+        return all;
     }
 
     private static Checkpoints ofPrimary(JsonNode copies, String shard) {
@@ -141,10 +176,21 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
 
     @Override
     public long count(String index, Collection<String> ids) {
-        return count(index, withIds(ids));
+        return parts(ids).stream()
+                .mapToLong(part -> count(index, withIds(part)))
+                .sum();
     }
 
     private long count(String index, Map<String, ?> query) {
+        if (!withoutPipeline(index).isEmpty()) {
+            // A count runs the pipeline too, and has no parameter against it.
+            var search = Map.of("size", 0, "track_total_hits", true, "query", query);
+            return ask("POST", search(index, OptionalInt.empty()), Json.bytes(search), body -> {
+                Search answer = DocumentAnswers.search(body, false);
+                require(answer.total >= 0, "hits.total is missing");
+                return answer.total;
+            });
+        }
         String request = "_count?" + preference(index, OptionalInt.empty());
         return ask("POST", path(index, request), Json.bytes(Map.of("query", query)), body -> {
             JsonNode answer = tree(body);
@@ -158,8 +204,8 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     public SortedMap<Long, Integer> histogram(String index, int shard, List<SeqRange> ranges, int width) {
         var histogram = Map.of("histogram", Map.of("field", "_seq_no", "interval", width, "min_doc_count", 1));
         var search = Map.of("size", 0, "query", within(ranges), "aggs", Map.of("groups", histogram));
-        String request = "_search?request_cache=false&" + preference(index, OptionalInt.of(shard));
-        return ask("POST", path(index, request), Json.bytes(search), body -> {
+        String request = search(index, OptionalInt.of(shard)) + "&request_cache=false";
+        return ask("POST", request, Json.bytes(search), body -> {
             Search answer = DocumentAnswers.search(body, false);
             require(answer.hasBuckets || answer.total == 0, "the aggregation is missing");
             return answer.buckets;
@@ -169,15 +215,9 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     @Override
     public List<StoredDocument> read(
             String index, int shard, List<SeqRange> ranges, Set<String> known, int size, int mostBytes) {
-        var search = Map.of(
-                "size",
-                size,
-                "query",
-                known.isEmpty() ? within(ranges) : without(known, ranges),
-                "sort",
-                List.of("_seq_no"));
-        String request = "_search?" + preference(index, OptionalInt.of(shard)) + wholeSource(index);
-        return ask("POST", path(index, request), Json.bytes(search), mostBytes, body -> {
+        var search = Map.of("size", size, "query", without(known, ranges), "sort", List.of("_seq_no"));
+        String request = search(index, OptionalInt.of(shard)) + wholeSource(index);
+        return ask("POST", request, Json.bytes(search), mostBytes, body -> {
             Search answer = DocumentAnswers.search(body, true);
             require(answer.total >= 0 && answer.hits.size() == Math.min(size, answer.total), "hits are missing");
             require(answer.hits.stream().allMatch(hit -> hit.seqNo() >= 0), "a hit has no sequence number");
@@ -186,15 +226,45 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     }
 
     @Override
+    public Optional<DocumentKey> firstKey(String index, int shard, List<SeqRange> ranges, Set<String> known) {
+        return keys(index, OptionalInt.of(shard), without(known, ranges), 1).stream()
+                .findFirst()
+                .map(StoredDocument::key);
+    }
+
+    @Override
+    public List<StoredDocument> find(String index, DocumentKey inShardOf, Collection<String> ids, int mostBytes) {
+        String routing = UrlText.of(inShardOf.routing().orElse(inShardOf.id()));
+        String request = search(index, OptionalInt.empty())
+                + wholeSource(index)
+                + (routing.length() < ExactNameClient.ADDRESS_LIMIT ? "&routing=" + routing : "");
+        byte[] search = Json.bytes(Map.of("size", ids.size(), "query", withIds(ids)));
+        return ask("POST", request, search, mostBytes, body -> DocumentAnswers.search(body, true).hits);
+    }
+
+    @Override
     public Map<DocumentKey, Long> locate(String index, OptionalInt shard, Collection<String> ids) {
-        int size = Math.min(MOST_HITS, 2 * ids.size());
-        var search = Map.of("size", size, "query", withIds(ids), "sort", List.of("_seq_no"), "_source", false);
-        String request = "_search?" + preference(index, shard) + WITHOUT_SOURCE;
-        return ask("POST", path(index, request), Json.bytes(search), body -> {
-            Map<DocumentKey, Long> found = new HashMap<>();
-            DocumentAnswers.search(body, false).hits.forEach(hit -> found.put(hit.key(), hit.seqNo()));
-            return found;
-        });
+        Map<DocumentKey, Long> found = new HashMap<>();
+        for (List<String> part : parts(ids)) {
+            keys(index, shard, withIds(part), 2 * part.size()).forEach(hit -> found.put(hit.key(), hit.seqNo()));
+        }
+        return found;
+    }
+
+    private List<StoredDocument> keys(String index, OptionalInt shard, Map<String, ?> query, int size) {
+        var search = Map.of("size", size, "query", query, "sort", List.of("_seq_no"), "_source", false);
+        return ask("POST", search(index, shard) + WITHOUT_SOURCE, Json.bytes(search), body -> DocumentAnswers.search(
+                        body, false)
+                .hits);
+    }
+
+    private static List<List<String>> parts(Collection<String> ids) {
+        List<String> all = List.copyOf(ids);
+        List<List<String>> parts = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += MOST_IDS) {
+            parts.add(all.subList(from, Math.min(all.size(), from + MOST_IDS)));
+        }
+        return parts;
     }
 
     @Override
@@ -234,8 +304,8 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
                 false,
                 "slice",
                 Map.of("id", slice, "max", slices));
-        String request = "_search?scroll=" + KEEP_SCROLL + "&" + preference(index, OptionalInt.empty());
-        return ask("POST", path(index, request + WITHOUT_SOURCE), Json.bytes(search), HttpDocuments::keys);
+        String request = search(index, OptionalInt.empty()) + "&scroll=" + KEEP_SCROLL + WITHOUT_SOURCE;
+        return ask("POST", request, Json.bytes(search), HttpDocuments::keys);
     }
 
     @Override
@@ -273,6 +343,9 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     }
 
     private static Map<String, ?> without(Set<String> known, List<SeqRange> ranges) {
+        if (known.isEmpty()) {
+            return within(ranges);
+        }
         long first = ranges.getFirst().from();
         var seen = Map.of("filter", List.of(withIds(known), within(List.of(new SeqRange(first, first)))));
         return Map.of("bool", Map.of("filter", within(ranges), "must_not", Map.of("bool", seen)));
@@ -282,9 +355,17 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
         return "/" + UrlText.of(index) + "/" + request;
     }
 
+    private String search(String index, OptionalInt shard) {
+        return path(index, "_search?" + preference(index, shard) + withoutPipeline(index));
+    }
+
+    private String withoutPipeline(String index) {
+        return supports(index, PIPELINE, PIPELINE + "=_none") ? "&" + PIPELINE + "=_none" : "";
+    }
+
     /** Not all versions accept a text of our own after the shard. Any copy will do, because a refresh reaches all. */
     private String preference(String index, OptionalInt shard) {
-        boolean hasPrimary = supports(index, PRIMARY, "preference=" + PRIMARY);
+        boolean hasPrimary = supports(index, PRIMARY, "preference=" + PRIMARY + withoutPipeline(index));
         if (shard.isEmpty()) {
             return "preference=" + (hasPrimary ? PRIMARY : "shardwright");
         }
@@ -292,7 +373,7 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     }
 
     private String wholeSource(String index) {
-        return supports(index, VECTORS, VECTORS + "=false") ? "&" + VECTORS + "=false" : "";
+        return supports(index, VECTORS, VECTORS + "=false" + withoutPipeline(index)) ? "&" + VECTORS + "=false" : "";
     }
 
     /** The server is asked, because a domain of Amazon can report the version of another product. */

@@ -14,6 +14,8 @@ public record WriteResult(Effect effect, String error) {
         CONFLICT,
         /** The cause is not the document, but for example a full queue, a block or a missing shard. */
         LATER,
+        /** The server has an error. The cause can be the document, or end by itself. */
+        FAILED,
         REFUSED
     }
 }

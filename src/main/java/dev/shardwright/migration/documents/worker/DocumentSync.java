@@ -182,7 +182,7 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
             if (result.effect() == WriteResult.Effect.CONFLICT) {
                 conflicts.add(write.key());
             } else if (result.effect() != WriteResult.Effect.WRITTEN) {
-                refusal = refusal == null ? refused(write.key(), result) : refusal;
+                refusal = refusal == null ? refused(write, result) : refusal;
             } else if (write instanceof DocumentWrite.Delete) {
                 deleted++;
             } else {
@@ -197,10 +197,28 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
         return conflicts;
     }
 
-    private CopyProblem refused(DocumentKey key, WriteResult result) {
+    private CopyProblem refused(DocumentWrite write, WriteResult result) {
+        DocumentKey key = write.key();
+        String error = result.error().replaceFirst("[.]$", "");
+        if (result.effect() == WriteResult.Effect.FAILED) {
+            return new CopyProblem(
+                    State.Waiting,
+                    "Index " + target.name() + " of the target fails to write " + CopyProblem.name(key) + ": " + error
+                            + ". Correct that on the target, or delete the document on the source.");
+        }
+        if (result.effect() == WriteResult.Effect.LATER) {
+            return new CopyProblem(
+                    State.Refused,
+                    "Index " + target.name() + " of the target lacks the memory for " + CopyProblem.name(key)
+                            + ", which has "
+                            + (write.bytes() >> 20) + " MiB. Raise the heap of its nodes, which can need "
+                            + RejectionRule.gibibytesOfHeap(write)
+                            + "Gi for this write alone, or make the document smaller on the source, or"
+                            + " delete it there. The target says: " + error + ".");
+        }
         return new CopyProblem(
                 State.Refused,
-                "Index " + target.name() + " of the target refuses " + CopyProblem.name(key) + ": " + result.error()
+                "Index " + target.name() + " of the target refuses " + CopyProblem.name(key) + ": " + error
                         + ". Correct or delete the document on the source, or change the mapping on the target.");
     }
 }

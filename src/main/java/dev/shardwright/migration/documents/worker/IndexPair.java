@@ -55,8 +55,13 @@ final class IndexPair {
                 context.pauses());
         gate = new LayoutGate(context, source, index.revision());
         sync = new DocumentSync(source, target, gate, new PageSize(context.workers(), context.rate()), context.tally());
-        prefix = index.sourceUuid() + "-" + index.targetUuid();
+        prefix = prefixOf(index);
         pod = context.share().pod();
+    }
+
+    /** The beginning of the IDs of its progress. */
+    static String prefixOf(IndexCopy index) {
+        return index.sourceUuid() + "-" + index.targetUuid();
     }
 
     String name() {
@@ -90,13 +95,18 @@ final class IndexPair {
                                 + " already copied, for example by a restore.");
             }
             if (last.get(shard) > old.copiedUpTo()) {
-                sourceShard(shard).copy(old.copiedUpTo(), last.get(shard), upTo -> {
-                    // A shard can take days, and all of that is lost if it was restored meanwhile.
-                    source.requireSameHistory();
-                    store(shard, new Followed(upTo, old.deletedUpTo(), old.complete()));
-                });
+                CopyProblem.within(followedId(shard, pod), () -> copy(shard, old, last.get(shard)));
             }
         }
+    }
+
+    private boolean copy(int shard, Followed old, long last) {
+        sourceShard(shard).copy(old.copiedUpTo(), last, upTo -> {
+            // A shard can take days, and all of that is lost if it was restored meanwhile.
+            source.requireSameHistory();
+            store(shard, new Followed(upTo, old.deletedUpTo(), old.complete()));
+        });
+        return true;
     }
 
     void copyDeletions() {
@@ -115,7 +125,9 @@ final class IndexPair {
                     .mapToLong(one -> one.get(shard).copiedUpTo())
                     .min()
                     .orElseThrow();
-            if (old.deletedUpTo() < old.copiedUpTo() && sourceShard(shard).delete(old.copiedUpTo(), ofAll)) {
+            if (old.deletedUpTo() < old.copiedUpTo()
+                    && CopyProblem.within(
+                            followedId(shard, pod), () -> sourceShard(shard).delete(old.copiedUpTo(), ofAll))) {
                 store(shard, new Followed(old.copiedUpTo(), old.copiedUpTo(), old.complete()));
             }
         }
@@ -166,13 +178,14 @@ final class IndexPair {
                 settled = true;
             }
             String id = comparedId(shard);
-            Compared now = new TargetShard(
-                            new ShardReader(target, shard, context.share(), sync),
-                            round,
-                            operations,
-                            before.get(shard),
-                            progress -> store(id, progress))
-                    .compare(last.get(shard));
+            TargetShard comparison = new TargetShard(
+                    new ShardReader(target, shard, context.share(), sync),
+                    round,
+                    operations,
+                    before.get(shard),
+                    progress -> store(id, progress));
+            long upTo = last.get(shard);
+            Compared now = CopyProblem.within(id, () -> comparison.compare(upTo));
             if (now.upTo() < due.get(shard)) {
                 open = Open.DOCUMENTS;
             } else if (!isComplete(now, last.get(shard)) && open == Open.NOTHING) {
@@ -220,6 +233,17 @@ final class IndexPair {
         return new DocumentCounts(source.count(), target.count());
     }
 
+    /** Call it after the counts, if they agree, and both {@link #isFollowed} and {@link #isCompared} hold. */
+    void noteEqual() {
+        EqualIndices.note(
+                context,
+                index,
+                followed(pod).stream().map(Followed::deletedUpTo).toList(),
+                compared(target.lastOperations().size()).stream()
+                        .map(Compared::upTo)
+                        .toList());
+    }
+
     private List<Integer> shards() {
         return IntStream.range(0, index.shards()).boxed().toList();
     }
@@ -247,12 +271,15 @@ final class IndexPair {
     }
 
     private void store(int shard, Followed progress) {
-        store(followedId(shard, pod), progress);
+        context.control().write(followedId(shard, pod), progress);
+        context.tally().advanced(followedId(shard, pod));
     }
 
-    private void store(String id, Object progress) {
+    private void store(String id, Compared progress) {
         context.control().write(id, progress);
-        context.tally().advanced();
+        if (progress.doubts().values().stream().noneMatch(TargetShard.Doubt::real)) {
+            context.tally().advanced(id);
+        }
     }
 
     private String followedId(int shard, int ofPod) {

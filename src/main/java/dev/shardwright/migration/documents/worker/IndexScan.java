@@ -33,12 +33,18 @@ record IndexScan(CopyContext context, DocumentSync sync, IndexSide index, String
                 context.control().read(id, Scanned.class).map(Scanned::slices).orElse(0);
         for (int slice = first; slice < slices; slice++) {
             if (context.share().has(index.uuid(), slice)) {
-                try (Scroll scroll = new Scroll(slice, slices)) {
-                    Workers.inOrder(() -> scroll, keys -> sync.sync(keys, scope), (keys, absent) -> {});
-                }
+                int part = slice;
+                CopyProblem.within(id, () -> scan(part, slices, scope));
                 context.control().write(id, new Scanned(slice + 1));
-                context.tally().advanced();
+                context.tally().advanced(id);
             }
+        }
+    }
+
+    private boolean scan(int slice, int slices, Scope scope) {
+        try (Scroll scroll = new Scroll(slice, slices)) {
+            Workers.inOrder(() -> scroll, keys -> sync.sync(keys, scope), (keys, absent) -> {});
+            return true;
         }
     }
 

@@ -5,7 +5,6 @@ import dev.shardwright.base.elasticsearch.documents.DocumentsApi.Checkpoints;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
-import dev.shardwright.base.elasticsearch.layout.WriteState;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import dev.shardwright.migration.documents.order.Histories;
 import java.time.Duration;
@@ -84,9 +83,7 @@ record IndexSide(PatientCluster cluster, String name, String uuid, String histor
             requireSameUuid();
             throw new DocumentsException(DocumentsException.Cause.OTHER, "Not all of its shards have answered.");
         }
-        if (Histories.differ(
-                history,
-                WriteState.historyOf(all.stream().map(Checkpoints::history).toList()))) {
+        if (Histories.differ(history, Checkpoints.historyOf(all))) {
             throw new CopyProblem(
                     State.Outdated, cluster.about(name, "it has another history, for example after a restore."));
         }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -50,15 +51,19 @@ final class OrderRun {
         List<IndexPair> all = order.indices().stream()
                 .map(index -> new IndexPair(index, context))
                 .toList();
-        requireSameIndices(all);
+        Set<String> equal = EqualIndices.among(order.indices(), context);
+        List<IndexPair> changed =
+                all.stream().filter(pair -> !equal.contains(pair.name())).toList();
+        requireSameIndices(changed);
         Map<String, Need> needs = new HashMap<>();
-        all.forEach(pair -> needs.put(pair.name(), pair.tracksChanges() ? Need.ROUND : Need.SCAN));
-        for (int number = 0; !needs.isEmpty(); number++) {
+        changed.forEach(pair -> needs.put(pair.name(), pair.tracksChanges() ? Need.ROUND : Need.SCAN));
+        // Another pod can have work although this one has none, and then waits for each step of the first round.
+        for (int number = 0; !needs.isEmpty() || (number == 0 && !all.isEmpty()); number++) {
             Map<String, Need> next = new Round(number, Map.copyOf(needs), all).run();
             needs.clear();
             needs.putAll(next);
         }
-        requireSameIndices(all);
+        requireSameIndices(changed);
     }
 
     private static void requireSameIndices(List<IndexPair> pairs) {
@@ -91,9 +96,6 @@ final class OrderRun {
             step("copy", this::copy);
             step("delete", this::delete);
             Map<String, Need> open = step("compare", this::compare);
-            if (order.task() == Task.Copy) {
-                return open;
-            }
             open.putAll(step("count", pair -> open.containsKey(pair.name()) ? Need.NOTHING : count(pair)));
             return open;
         }
@@ -142,6 +144,17 @@ final class OrderRun {
         }
 
         private Need count(IndexPair pair) {
+            if (order.task() == Task.Copy) {
+                // A difference is left to the last order. This only spares it the indices that are equal.
+                if (pair.tracksChanges()
+                        && pair.isFollowed()
+                        && pair.counts().agree()
+                        && pair.isFollowed()
+                        && pair.isCompared()) {
+                    pair.noteEqual();
+                }
+                return Need.NOTHING;
+            }
             boolean finishes = order.task() == Task.Finish;
             if (!pair.tracksChanges() && !finishes) {
                 return Need.NOTHING;
@@ -156,6 +169,9 @@ final class OrderRun {
                 }
                 if (!pair.isCompared()) {
                     return Need.ROUND;
+                }
+                if (counts.agree()) {
+                    pair.noteEqual();
                 }
             }
             return counts.agree() ? Need.NOTHING : unequal(pair, counts);
@@ -186,11 +202,11 @@ final class OrderRun {
             String own = ids.get(context.share().pod());
             if (context.control().read(own, Needs.class).isEmpty()) {
                 context.control().write(own, new Needs(each(pairs, work)));
-                context.tally().advanced();
+                context.tally().finishedStep();
             }
             List<Optional<Needs>> ofPods = context.control().read(ids, Needs.class);
             while (ofPods.contains(Optional.<Needs>empty())) {
-                context.tally().advanced();
+                context.tally().finishedStep();
                 context.pauses().pause(POLL);
                 ofPods = context.control().read(ids, Needs.class);
             }

@@ -10,6 +10,7 @@ import dev.shardwright.base.kubernetes.Backoff;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -92,8 +93,9 @@ final class PatientCluster {
     }
 
     /**
-     * No result is {@link Effect#LATER}: those writes are sent again, without the others. After each 429 a request has half
-     * as many, because a node with a small heap never accepts a large one.
+     * Sends the writes that the server has rejected again, without the others. After each rejection a request has half as
+     * many, because a node with a small heap never accepts a large one. If {@link RejectionRule} gives one up, all that
+     * are left have its result.
      */
     List<WriteResult> write(String index, List<DocumentWrite> writes) {
         WriteResult[] results = new WriteResult[writes.size()];
@@ -101,38 +103,48 @@ final class PatientCluster {
                 new ArrayList<>(IntStream.range(0, writes.size()).boxed().toList());
         AtomicInteger portion = new AtomicInteger(writes.size());
         while (!open.isEmpty()) {
+            AtomicInteger triesAlone = new AtomicInteger();
             ask(index, api -> {
                 List<Integer> sent = open.subList(0, Math.min(portion.get(), open.size()));
-                try {
-                    send(api, index, writes, sent, results);
+                int tries = sent.size() == 1 ? triesAlone.incrementAndGet() : 0;
+                send(api, index, writes, sent, results);
+                if (sent.isEmpty()) {
                     return true;
-                } catch (DocumentsException e) {
-                    if (e.why() == Cause.BUSY) {
-                        portion.set(Math.max(1, portion.get() / 2));
-                    }
-                    throw e;
                 }
+                WriteResult rejection = results[sent.getFirst()];
+                if (RejectionRule.givesUp(writes.get(sent.getFirst()), rejection, tries)) {
+                    open.forEach(position -> results[position] = rejection);
+                    open.clear();
+                    return true;
+                }
+                portion.set(Math.max(1, portion.get() / 2));
+                throw new DocumentsException(Cause.BUSY, rejection.error());
             });
             portion.set(Math.min(writes.size(), portion.get() + 1 + portion.get() / 8));
         }
         return List.of(results);
     }
 
-    /** Removes the positions that have a result. */
+    /** Removes the positions whose result is final. */
     private static void send(
             DocumentsApi api,
             String index,
             List<DocumentWrite> writes,
             List<Integer> positions,
             WriteResult[] results) {
-        List<WriteResult> answers =
-                api.write(index, positions.stream().map(writes::get).toList());
+        List<WriteResult> answers;
+        try {
+            answers = api.write(index, positions.stream().map(writes::get).toList());
+        } catch (DocumentsException e) {
+            if (e.why() != Cause.BUSY) {
+                throw e;
+            }
+            answers = Collections.nCopies(positions.size(), new WriteResult(Effect.LATER, e.getMessage()));
+        }
         for (int i = 0; i < answers.size(); i++) {
             results[positions.get(i)] = answers.get(i);
         }
-        positions.removeIf(position -> results[position].effect() != Effect.LATER);
-        if (!positions.isEmpty()) {
-            throw new DocumentsException(Cause.BUSY, results[positions.getFirst()].error());
-        }
+        positions.removeIf(
+                position -> results[position].effect() != Effect.LATER && results[position].effect() != Effect.FAILED);
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.worker;
 
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
+import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +64,14 @@ record ShardReader(IndexSide index, int shard, Share share, DocumentSync sync) {
             }
             return page.size() < size ? Optional.empty() : Optional.of(rest.after(page));
         };
-        String document = "the next document from _seq_no " + rest.first() + " in shard " + shard + " of the "
-                + index.cluster().side();
-        return sync.pages().next(Integer.MAX_VALUE, request, why -> sync.tooLarge(document, why));
+        return sync.pages().next(Integer.MAX_VALUE, request, why -> sync.tooLarge(first(rest), why));
+    }
+
+    private String first(Rest rest) {
+        return index.ask(api -> api.firstKey(index.name(), shard, rest.ranges(), rest.known()))
+                .map(CopyProblem::name)
+                .orElseThrow(() ->
+                        new CopyProblem(State.Waiting, index.cluster().about(index.name(), "a page is read again.")));
     }
 
     private static List<SeqRange> from(long first, List<SeqRange> ranges) {

@@ -60,8 +60,14 @@ final class Tally {
         problem = latest;
     }
 
-    /** A problem stays in the report until stored progress shows that the pod is past it. */
-    synchronized void advanced() {
+    /** Other shards can advance at each attempt. If that ended a problem, its wait would never become a stall. */
+    synchronized void advanced(String progress) {
+        if (problem != null && problem.endsWith(progress)) {
+            problem = null;
+        }
+    }
+
+    synchronized void finishedStep() {
         problem = null;
     }
 

@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
 final class TargetShard {
     /** After so many new doubts, a copy comes first. They are held in memory. */
     private static final int MOST_DOUBTS = 10_000;
+
+    /** A search costs a little for each ID that it does not find. If it finds less than a quarter, gets are cheaper. */
+    private static final int LEAST_SHARE = 4;
 
     /**
      * @param upTo all documents up to this sequence number were equal, except for the doubts
@@ -87,11 +91,44 @@ final class TargetShard {
 
     private Map<Long, Doubt> compare(Batch batch, SeqRange range) {
         Map<Long, Doubt> found = new HashMap<>();
-        reader.read(batch.within(range), (page, mostBytes) -> found.putAll(differences(page, mostBytes)));
+        reader.read(
+                batch.within(range),
+                (page, mostBytes) -> found.putAll(differences(unconfirmed(page, mostBytes), mostBytes)));
         return found;
     }
 
+    /**
+     * The documents that searches of the source do not show with the same content. The copy writes one shard of the source
+     * after the other, so few searches, each in one shard, find nearly all. A search that is behind does no harm: the change
+     * that it lacks is copied and compared later.
+     */
+    private List<StoredDocument> unconfirmed(List<StoredDocument> page, int mostBytes) {
+        Map<DocumentKey, StoredDocument> open = new LinkedHashMap<>();
+        page.forEach(copy -> open.put(copy.key(), copy));
+        List<StoredDocument> others = new ArrayList<>();
+        IndexSide source = sync.source();
+        for (boolean paysOff = true; paysOff && !open.isEmpty(); ) {
+            int before = open.size();
+            DocumentKey first = open.keySet().iterator().next();
+            List<String> ids = open.keySet().stream().map(DocumentKey::id).toList();
+            for (StoredDocument original : source.ask(api -> api.find(source.name(), first, ids, mostBytes))) {
+                StoredDocument copy = open.remove(original.key());
+                if (copy != null && !copy.source().hasContentOf(original.source())) {
+                    others.add(copy);
+                }
+            }
+            Optional.ofNullable(open.remove(first)).ifPresent(others::add);
+            paysOff = (before - open.size()) * LEAST_SHARE >= before;
+        }
+        others.addAll(open.values());
+        sync.tally().compared(page.size() - others.size());
+        return others;
+    }
+
     private Map<Long, Doubt> differences(List<StoredDocument> page, int mostBytes) {
+        if (page.isEmpty()) {
+            return Map.of();
+        }
         List<DocumentKey> keys = page.stream().map(StoredDocument::key).toList();
         List<Optional<StoredDocument>> originals = sync.source().get(keys, mostBytes);
         Map<Long, Doubt> found = new HashMap<>();

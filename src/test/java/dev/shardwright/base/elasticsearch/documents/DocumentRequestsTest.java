@@ -14,7 +14,10 @@ import dev.shardwright.base.elasticsearch.target.Target;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +79,10 @@ class DocumentRequestsTest {
     void parametersThatTheServerDoesNotKnowAreLeftOut() {
         server.answers(exchange -> {
             String query = exchange.getRequestURI().getQuery();
-            String unknown = query.contains("_primary") ? "_primary" : "_source_exclude_vectors";
+            String unknown = Stream.of("_primary", "search_pipeline")
+                    .filter(query::contains)
+                    .findFirst()
+                    .orElse("_source_exclude_vectors");
             if (query.contains(unknown)) {
                 String error = "{\"error\":{\"type\":\"illegal_argument_exception\",\"reason\":\"no [%s]\"}}";
                 TestServer.send(exchange, 400, error.formatted(unknown));
@@ -85,7 +91,32 @@ class DocumentRequestsTest {
             }
         });
         assertThat(read()).isEmpty();
-        assertThat(server.requests().getLast()).contains("_shards%3A0").doesNotContain("%7C");
+        assertThat(server.requests().getLast()).contains("_shards%3A0").doesNotContain("%7C", "pipeline");
+    }
+
+    @Test
+    void noSearchPipelineRunsForASearchOrACount() {
+        server.answers(200, "{" + COMPLETE + "," + NO_HITS + ",\"count\":0}");
+
+        read();
+        api.histogram("i", 0, List.of(new SeqRange(0, 9)), 1);
+        api.locate("i", OptionalInt.empty(), List.of("a"));
+        api.firstKeys("i", 0, 2);
+        api.count("i");
+        api.count("i", List.of("a"));
+
+        assertThat(server.requests()).allMatch(request -> request.contains("search_pipeline=_none"));
+    }
+
+    @Test
+    void noQueryHasMoreIdsThanASearchMayReturn() {
+        server.answers(200, "{" + COMPLETE + ",\"hits\":{\"total\":7,\"hits\":[]},\"count\":7}");
+        List<String> ids = IntStream.range(0, 12_000).mapToObj(i -> "id-" + i).toList();
+
+        api.locate("i", OptionalInt.of(0), ids);
+
+        assertThat(api.count("i", ids)).isEqualTo(3 * 7);
+        assertThat(server.requests()).noneMatch(request -> request.contains("id-0\"") && request.contains("id-10000"));
     }
 
     @ParameterizedTest

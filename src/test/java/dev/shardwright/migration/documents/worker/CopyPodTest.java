@@ -4,6 +4,7 @@ import static dev.shardwright.migration.documents.worker.FakeDocuments.key;
 import static dev.shardwright.migration.documents.worker.FakeJob.FROM;
 import static dev.shardwright.migration.documents.worker.FakeJob.TO;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
@@ -17,6 +18,8 @@ import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -224,6 +227,115 @@ class CopyPodTest {
         assertThat(sent).containsOnlyOnce("d4", "d6");
     }
 
+    private static final WriteResult NO_MEMORY = new WriteResult(
+            Effect.LATER,
+            "es_rejected_execution_exception: rejected execution of primary operation [max_primary_bytes=9]");
+
+    private void addLarge() {
+        job.source.put(FROM, key("large"), "{\"x\":\"" + "y".repeat(2 << 20) + "\"}");
+    }
+
+    private void answer(String id, WriteResult result) {
+        job.target.answer = write -> write.key().id().equals(id) ? Optional.of(result) : Optional.empty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDocumentForWhichTheTargetLacksMemoryIsNamedAndBothWaysOutWork(boolean isDeleted) {
+        start(1, 1, 1, 50);
+        addLarge();
+        answer("large", NO_MEMORY);
+
+        assertThat(job.order(Task.Compare).problem(State.Refused)).contains("document \"large\"", "heap", "delete");
+
+        if (isDeleted) {
+            job.source.delete(FROM, key("large"));
+        } else {
+            job.target.answer = write -> Optional.empty();
+        }
+        job.done().assertEqual();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "d5, es_rejected_execution_exception: max_primary_bytes=9",
+        "large, cluster_block_exception: flood stage"
+    })
+    void aBusyOrFullTargetIsNotBlamedOnADocument(String id, String error) {
+        start(1, 1, 1, 50);
+        addLarge();
+        answer(id, new WriteResult(Effect.LATER, error));
+
+        job.order(Task.Copy).problem(State.Waiting);
+        job.awaitRequests(500);
+
+        assertThat(job.log).noneMatch(line -> line.contains("Refused"));
+    }
+
+    @Test
+    void aDocumentAtWhichTheTargetFailsIsNamedUntilItIsDeleted() {
+        start(1, 1, 1, 50);
+        answer("d5", new WriteResult(Effect.FAILED, "exception: inference has failed"));
+        job.order(Task.Copy);
+
+        await().until(() -> job.log.stream().anyMatch(line -> line.contains("fails to write document \"d5\"")));
+
+        job.source.delete(FROM, key("d5"));
+        job.done().assertEqual();
+    }
+
+    @Test
+    void aRefusalStaysInTheReportWhileOtherShardsAdvance() {
+        start(1, 2, 1, 50);
+        answer("d1", new WriteResult(Effect.REFUSED, "document_parsing_exception"));
+        job.order(Task.Copy).problem(State.Refused);
+        Set<State> states = ConcurrentHashMap.newKeySet();
+        AtomicInteger attempts = new AtomicInteger();
+        job.source.before = (request, index) -> {
+            // These are the first request of an attempt, and the last one before the refusal.
+            if (request.equals("uuid")) {
+                job.source.put(FROM, key("d0"), "{\"attempt\":" + attempts.incrementAndGet() + "}");
+            } else if (request.equals("read")) {
+                job.awaitRequests(10);
+                states.add(job.reports().getFirst().state());
+            }
+        };
+
+        await().until(() -> attempts.get() > 3);
+
+        assertThat(states).containsOnly(State.Refused);
+    }
+
+    @Test
+    void anIndexThatWasFoundEqualNeedsNoRequestOfItsOwnUntilASideChanges() {
+        start(2, 2, 1, 10);
+        job.order(Task.Compare).done();
+        job.source.put(FROM, key("d1"), "{}");
+        job.order(Task.Copy).done();
+        Set<String> requests = ConcurrentHashMap.newKeySet();
+        job.source.before = (request, index) -> requests.add(request);
+
+        job.order(Task.Finish).done().assertEqual();
+        assertThat(requests).containsOnly("statistics");
+
+        job.target.delete(TO, key("d2"));
+        job.order(Task.Finish).done().assertEqual();
+        job.source.delete(FROM, key("d3"));
+        job.order(Task.Finish).done().assertEqual();
+    }
+
+    @Test
+    void theComparisonGetsOnlyDocumentsThatASearchDoesNotConfirm() {
+        start(1, 3, 2, 9000);
+        AtomicInteger gets = new AtomicInteger();
+        job.source.before = (request, index) -> gets.addAndGet(request.equals("get") ? 1 : 0);
+
+        job.order(Task.Compare).done();
+
+        assertThat(job.sum(CopyReport::compared)).isEqualTo(9000);
+        assertThat(gets).hasValue(0);
+    }
+
     @Test
     void aTargetThatAcceptsOnlySmallRequestsGetsThem() {
         start(1, 1, 1, 500);
@@ -406,7 +518,8 @@ class CopyPodTest {
             return Optional.empty();
         };
         assertThat(job.order(Task.Copy).problem(State.Altered)).contains("with other content than the source");
-        assertThat(job.source.documentsRead).hasValueLessThan(2 * 30_000);
+        // The copy reads each document once, and the comparison reads one that differs twice.
+        assertThat(job.source.documentsRead).hasValueLessThan(3 * 30_000);
     }
 
     @Test
@@ -477,7 +590,7 @@ class CopyPodTest {
         job.order(Task.Finish).done();
         assertThat(job.target.content(TO).equals(job.source.content(FROM))).isTrue();
         job.source.put(FROM, key("huge"), " ".repeat(DocumentsApi.LARGEST_ANSWER));
-        assertThat(job.order(Task.Copy).problem(State.Refused)).contains("_seq_no 151 in shard 0", "too large");
+        assertThat(job.order(Task.Copy).problem(State.Refused)).contains("document \"huge\"", "too large");
     }
 
     @Test

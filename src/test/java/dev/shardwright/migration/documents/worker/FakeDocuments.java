@@ -217,9 +217,21 @@ final class FakeDocuments implements DocumentsApi {
 
     @Override
     public List<Checkpoints> checkpoints(String index) {
-        return request("checkpoints", index, () -> index(index).shards().stream()
+        return request("checkpoints", index, () -> checkpointsOf(index));
+    }
+
+    private List<Checkpoints> checkpointsOf(String index) {
+        return index(index).shards().stream()
                 .map(shard -> new Checkpoints(shard.last - lag, shard.last, shard.history))
-                .toList());
+                .toList();
+    }
+
+    @Override
+    public Map<String, Statistics> statistics(List<String> wanted) {
+        return request("statistics", "", () -> wanted.stream()
+                .filter(indices::containsKey)
+                .collect(Collectors.toMap(
+                        index -> index, index -> new Statistics(uuidOf(index), checkpointsOf(index)))));
     }
 
     @Override
@@ -260,11 +272,33 @@ final class FakeDocuments implements DocumentsApi {
         return request(
                 "read",
                 index,
+                () -> sent(without(known, index, shard, ranges).limit(size).toList(), mostBytes));
+    }
+
+    private Stream<StoredDocument> without(Set<String> known, String index, int shard, List<SeqRange> ranges) {
+        return within(index, shard, ranges)
+                .filter(one -> one.seqNo() != ranges.getFirst().from()
+                        || !known.contains(one.key().id()));
+    }
+
+    @Override
+    public Optional<DocumentKey> firstKey(String index, int shard, List<SeqRange> ranges, Set<String> known) {
+        return request("firstKey", index, () -> without(known, index, shard, ranges)
+                .findFirst()
+                .map(StoredDocument::key));
+    }
+
+    @Override
+    public List<StoredDocument> find(String index, DocumentKey inShardOf, Collection<String> ids, int mostBytes) {
+        Set<String> wanted = new HashSet<>(ids);
+        return request(
+                "find",
+                index,
                 () -> sent(
-                        within(index, shard, ranges)
-                                .filter(one -> one.seqNo() != ranges.getFirst().from()
-                                        || !known.contains(one.key().id()))
-                                .limit(size)
+                        index(index)
+                                .of(inShardOf)
+                                .searchable()
+                                .filter(one -> wanted.contains(one.key().id()))
                                 .toList(),
                         mostBytes));
     }

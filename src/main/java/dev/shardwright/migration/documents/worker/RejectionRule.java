@@ -1,0 +1,37 @@
+package dev.shardwright.migration.documents.worker;
+
+import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
+import dev.shardwright.base.elasticsearch.documents.WriteResult;
+import java.util.regex.Pattern;
+
+/** Decides whether a write that the target keeps rejecting says something about its document, or only about the target. */
+final class RejectionRule {
+    /** These take three seconds, in which other requests of the pod end and free their memory. */
+    private static final int TRIES = 5;
+
+    /** A node accepts writes with a tenth of its heap, and counts a document up to five times. So less fits each node. */
+    private static final int LARGE = 1 << 20;
+
+    private static final Pattern OF_MEMORY =
+            Pattern.compile("_bytes=|circuit_breaking_exception|Data too large|exceeds the maximum allowed limit");
+
+    private RejectionRule() {}
+
+    /**
+     * Whether the pod stops sending these bytes, names the document, and reads it from the source again.
+     *
+     * @param tries how often in a row the write was rejected as the only one of its request
+     */
+    static boolean givesUp(DocumentWrite write, WriteResult result, int tries) {
+        return tries >= TRIES && (result.effect() == WriteResult.Effect.FAILED || lacksMemory(write, result));
+    }
+
+    /** With a fifth more, for the other requests. */
+    static long gibibytesOfHeap(DocumentWrite write) {
+        return Math.ceilDiv(60L * write.bytes(), 1L << 30);
+    }
+
+    private static boolean lacksMemory(DocumentWrite write, WriteResult result) {
+        return write.bytes() >= LARGE && OF_MEMORY.matcher(result.error()).find();
+    }
+}
