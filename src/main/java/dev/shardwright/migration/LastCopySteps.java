@@ -52,14 +52,14 @@ final class LastCopySteps {
                                     context.target().prepare(source)))) {
                 return;
             }
-            Consumer<String> block = block();
+            Consumer<List<String>> block = block();
             context.references().keepSecrets(context.migration());
             for (int from = 0; from < source.writable().size(); from += BATCH) {
                 int to = Math.min(from + BATCH, source.writable().size());
                 List<String> batch = source.writable().subList(from, to);
                 context.next(context.report().aboutToBlock(batch));
                 context.mark(MigrationMark.State.Blocked, context.clusters().source());
-                batch.forEach(block);
+                block.accept(batch);
             }
             List<String> stillWritable = context.source().writable();
             if (!stillWritable.isEmpty()) {
@@ -78,15 +78,14 @@ final class LastCopySteps {
     }
 
     /** Some indices that only a copy of documents accepts have no block that waits for the writes in progress. */
-    private Consumer<String> block() {
+    private Consumer<List<String>> block() {
         Predicate<String> bySetting =
                 context.spec().copiesDocuments() ? context.documents().blockedBySetting() : index -> false;
-        return index -> {
-            if (bySetting.test(index)) {
-                context.clusters().blockWritesBySetting(index);
-            } else {
-                context.clusters().blockWrites(index);
-            }
+        return indices -> {
+            context.clusters()
+                    .blockWritesBySetting(indices.stream().filter(bySetting).toList());
+            context.clusters()
+                    .blockWrites(indices.stream().filter(bySetting.negate()).toList());
         };
     }
 

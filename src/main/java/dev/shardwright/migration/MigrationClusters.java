@@ -63,14 +63,18 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         return ClusterNames.of(cluster.require(DataApi::listIndices), cluster.ask(DataApi::dataStreams));
     }
 
-    /** Blocks writes to an index, and waits for the writes in progress. A deleted index is ignored. */
-    void blockWrites(String index) {
-        requireBlocked(source.ask(api -> api.blockWrites(index)));
+    /** Blocks writes to indices, and waits for the writes in progress. A deleted index is ignored. */
+    void blockWrites(List<String> indices) {
+        if (!indices.isEmpty()) {
+            requireBlocked(source.ask(api -> api.blockWrites(indices)));
+        }
     }
 
-    /** Blocks writes to an index. Those in progress can still end later, so its write mark must be checked. */
-    void blockWritesBySetting(String index) {
-        requireBlocked(source.ask(api -> api.layoutApi().blockWritesBySetting(index)));
+    /** Blocks writes to indices. Those in progress can still end later, so their write marks must be checked. */
+    void blockWritesBySetting(List<String> indices) {
+        if (!indices.isEmpty()) {
+            requireBlocked(source.ask(api -> api.layoutApi().blockWritesBySetting(indices)));
+        }
     }
 
     private static <T> void requireBlocked(Outcome<T> outcome) {
@@ -94,7 +98,11 @@ record MigrationClusters(TargetCluster source, TargetCluster target) {
         List<String> blocked = names(all, MigrationClusters::isBlocked)
                 .filter(index -> ours.contains(index) && !kept.contains(index))
                 .toList();
-        source.require(api -> allowWrites(api, blocked));
+        if (blocked.size() < 2
+                || source.attempt(api -> api.putSettingsOfAll(blocked, Map.of(SourceIndices.BLOCK, Optional.empty())))
+                        .isEmpty()) {
+            source.require(api -> allowWrites(api, blocked));
+        }
         return kept;
     }
 

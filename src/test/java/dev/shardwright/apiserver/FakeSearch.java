@@ -450,14 +450,16 @@ public final class FakeSearch implements AutoCloseable {
             case "_alias" -> ok(aliases(names));
             case "_block" ->
                 Answer.of(
-                        cluster.blockWrites(name),
+                        cluster.blockWrites(names),
                         done -> Map.of(
                                 "acknowledged",
                                 true,
                                 "shards_acknowledged",
                                 true,
                                 "indices",
-                                List.of(Map.of("name", name, "blocked", true))));
+                                names.stream()
+                                        .map(one -> Map.of("name", one, "blocked", true))
+                                        .toList()));
             case "_settings" -> {
                 Map<String, Optional<String>> settings = new TreeMap<>();
                 body.properties()

@@ -912,6 +912,17 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     }
 
     @Override
+    public Reply<Outcome<Done>> blockWrites(List<String> names) {
+        Reply<Outcome<Done>> reply = accepted(new Done());
+        for (String name : names) {
+            if (indices.containsKey(name)) {
+                reply = Outcome.then(reply, done -> Outcome.map(blockWrites(name), block -> done));
+            }
+        }
+        return reply;
+    }
+
+    @Override
     public Reply<Outcome<Done>> allowWrites(String name) {
         return change("unblocks", name, index -> {
             index.block(false);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -397,6 +398,60 @@ class DocumentCopyTest {
 
         assertThat(world.run(60).result()).startsWith(result);
         assertThat(logs.isWritable()).isEqualTo(result.startsWith("Unknown"));
+    }
+
+    @Test
+    void requestsDuringTheBlockDoNotGrowWithTheNumberOfIndices() {
+        assertThat(requestsDuringTheBlock(90)).isEqualTo(requestsDuringTheBlock(0));
+    }
+
+    private static int requestsDuringTheBlock(int moreIndices) {
+        DocumentWorld world = new DocumentWorld(1, WAIT, "indexSettings: {number_of_replicas: 0}");
+        IntStream.range(0, moreIndices).forEach(i -> world.add("idle-" + i));
+        world.run(60);
+        AtomicInteger requests = new AtomicInteger();
+        world.operator.outcomes = receiver -> {
+            if (world.status().blockedAt() != null
+                    && world.status().phase() != MigrationStatus.Phase.StartingPolicies) {
+                requests.incrementAndGet();
+            }
+            return SimulatedOperator.RequestOutcome.Answered;
+        };
+        assertThat(world.move(Move.Proceed).run(60).result()).startsWith("True Switched");
+        return requests.get();
+    }
+
+    @Test
+    void neitherNestedDocumentsNorASearchPipelineChangeTheLastCount() {
+        DocumentWorld world = new DocumentWorld(1, PROCEED, "definitions: {skip: ['*']}");
+        world.sourceLayouts.nested.put("logs", 5);
+        world.source.indices.get("logs").settings.put("index.search.default_pipeline", "public");
+
+        assertThat(world.run(60).result()).startsWith("True Switched 6 documents");
+    }
+
+    @Test
+    void copyThatLacksADocumentIsNotSwitchedTo() {
+        DocumentWorld world = new DocumentWorld(1, PROCEED);
+        world.afterOrder = order -> world.target.indices.get("logs").delete("1");
+
+        assertThat(world.run(60).result()).contains("different numbers of documents for logs");
+    }
+
+    @Test
+    void fieldThatTheTargetComputesAgainIsAnnounced() {
+        DocumentWorld world = new DocumentWorld(1, WAIT);
+        world.sourceLayouts
+                .mappingsOf(world.source.indices.get("logs"))
+                .withObject("/properties/body")
+                .put("type", "semantic_text");
+
+        assertThat(world.run(60).status().checks().remarks())
+                .filteredOn(remark -> remark.contains("semantic_text"))
+                .singleElement()
+                .asString()
+                .contains("logs", "inference")
+                .doesNotContain("orders");
     }
 
     static LongStream seeds() {

@@ -38,6 +38,9 @@ final class FakeLayouts implements LayoutApi {
     final Map<String, JsonNode> documents = new HashMap<>();
     final Set<String> templates = new TreeSet<>();
 
+    /** How many nested documents an index has. */
+    final Map<String, Integer> nested = new HashMap<>();
+
     private final FakeElasticsearch cluster;
 
     FakeLayouts(FakeElasticsearch cluster) {
@@ -207,7 +210,11 @@ final class FakeLayouts implements LayoutApi {
             if (index != null && index.open && index.allShardsStarted()) {
                 states.put(
                         name,
-                        new WriteState(index.uuid, index.uuid + " " + index.operations, Optional.of(historyOf(index))));
+                        new WriteState(
+                                index.uuid,
+                                index.uuid + " " + index.operations,
+                                Optional.of(historyOf(index)),
+                                Optional.of((long) index.documents.size() + nested.getOrDefault(name, 0))));
             }
         }
         return accepted(states);
@@ -218,8 +225,20 @@ final class FakeLayouts implements LayoutApi {
     }
 
     @Override
-    public Reply<Outcome<Done>> blockWritesBySetting(String name) {
-        return cluster.putSettings(name, Map.of(SourceIndices.BLOCK, Optional.of("true")));
+    public Reply<Outcome<Done>> blockWritesBySetting(List<String> names) {
+        return cluster.putSettingsOfAll(
+                names.stream().filter(cluster.indices::containsKey).toList(),
+                Map.of(SourceIndices.BLOCK, Optional.of("true")));
+    }
+
+    /** A default search pipeline hides all documents. */
+    @Override
+    public Reply<Outcome<Long>> count(List<String> names, boolean hasSearchPipeline) {
+        return accepted(names.stream()
+                .map(cluster.indices::get)
+                .filter(index -> hasSearchPipeline || !index.settings.containsKey("index.search.default_pipeline"))
+                .mapToLong(index -> index.documents.size())
+                .sum());
     }
 
     @Override

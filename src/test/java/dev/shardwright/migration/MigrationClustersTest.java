@@ -18,7 +18,6 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
-import dev.shardwright.base.elasticsearch.index.IndexApi.WriteBlock;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.workflow.FailedException;
@@ -99,8 +98,8 @@ class MigrationClustersTest {
         }
 
         @Override
-        public Reply<Outcome<WriteBlock>> blockWrites(String index) {
-            return change("blocks", index, WriteBlock.THERE_BEFORE);
+        public Reply<Outcome<Done>> blockWrites(List<String> names) {
+            return change("blocks", String.join(",", names), new Done());
         }
 
         @Override
@@ -192,16 +191,16 @@ class MigrationClustersTest {
 
     @Test
     void aBlockThatIsRefusedEndsTheCutover() {
-        clusters.blockWrites("a");
+        clusters.blockWrites(List.of("a"));
         assertThat(fake.done).containsExactly("blocks a");
         fake.silent.add("b");
-        assertWaits(ConnectionReason.Unreachable, () -> clusters.blockWrites("b"));
+        assertWaits(ConnectionReason.Unreachable, () -> clusters.blockWrites(List.of("b")));
         fake.refusing.put("c", "no_such_request");
-        assertFails(() -> clusters.blockWrites("c"));
+        assertFails(() -> clusters.blockWrites(List.of("c")));
         fake.refusing.put("c", "process_cluster_event_timeout_exception");
-        assertWaits(ConnectionReason.Refused, () -> clusters.blockWrites("c"));
+        assertWaits(ConnectionReason.Refused, () -> clusters.blockWrites(List.of("c")));
         fake.refusing.put("c", "index_not_found_exception");
-        clusters.blockWrites("c");
+        clusters.blockWrites(List.of("c"));
     }
 
     @Test

@@ -148,7 +148,7 @@ class MigrationWorkflowTest {
         IntStream.range(0, 300).forEach(i -> migration.addIndex("many-" + i));
         migration.clientFor(Phase.Blocking);
         migration.operator.before("blockWrites", () -> {
-            if (migration.blocked().size() == 10) {
+            if (migration.blocked().isEmpty()) {
                 migration.move(Move.RollBack);
             }
         });

@@ -94,6 +94,18 @@ public final class SourceCluster extends FakeElasticsearch {
     }
 
     @Override
+    public Reply<Outcome<Done>> putSettingsOfAll(List<String> names, Map<String, Optional<String>> settings) {
+        if (!settings.equals(Map.of(SourceIndices.BLOCK, Optional.empty()))) {
+            return super.putSettingsOfAll(names, settings);
+        }
+        Reply<Outcome<Done>> reply = accepted(new Done());
+        for (String name : names) {
+            reply = Outcome.then(reply, done -> allowWrites(name));
+        }
+        return reply;
+    }
+
+    @Override
     public Reply<Outcome<Done>> allowWrites(String name) {
         Optional.ofNullable(blockedByOthers.get(indices.get(name)))
                 .ifPresent(at -> violations.add("index " + name + " was unblocked, which others blocked at " + at));

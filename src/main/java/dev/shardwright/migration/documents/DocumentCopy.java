@@ -19,6 +19,7 @@ import dev.shardwright.migration.documents.plan.VectorRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,17 @@ public final class DocumentCopy {
                             + (migration.getSpec().cutover() == null
                                     ? ": stop their writers before the copy"
                                     : ". They are copied once, while writes are blocked: spec.cutover.maxBlockSeconds must allow for that"));
+        }
+        List<String> inferred = copies.stream()
+                .filter(copy ->
+                        copy.translation().mappings().findValuesAsText("type").contains("semantic_text"))
+                .map(WantedCopy::name)
+                .toList();
+        if (!inferred.isEmpty()) {
+            remarks.add(
+                    "the target runs inference again for each document with a semantic_text field, which can be slow"
+                            + " and cost money: " + ShortList.of(inferred)
+                            + ". The method Snapshots keeps the embeddings");
         }
         remarks.addAll(new TargetRollovers(migration, source, target).remarks(copies));
         copies.forEach(copy -> remarks.addAll(copy.translation().remarks()));
@@ -297,10 +309,9 @@ public final class DocumentCopy {
 
     /** The documents that the target has for these indices of the source. */
     public long countOnTarget(Collection<String> ofSource) {
-        return copies().entrySet().stream()
-                .filter(copy -> ofSource.contains(copy.getKey()))
-                .mapToLong(copy -> count(target, copy.getValue()))
-                .sum();
+        Map<String, String> copies = copies();
+        copies.keySet().retainAll(Set.copyOf(ofSource));
+        return new OwnCounts(source, target).onTarget(List.copyOf(copies.values()));
     }
 
     /** @param unequal the indices whose copy is missing, or has another number of documents */
@@ -308,22 +319,13 @@ public final class DocumentCopy {
 
     /** The operator's own check of the last order Finish. */
     public Count count() {
+        Set<String> indices = marks().keySet();
         Map<String, String> copies = copies();
-        long documents = 0;
-        List<String> unequal = new ArrayList<>();
-        for (String index : marks().keySet()) {
-            long ofSource = count(source, index);
-            documents += ofSource;
-            if (!copies.containsKey(index) || ofSource != count(target, copies.get(index))) {
-                unequal.add(index);
-            }
-        }
-        return new Count(documents, unequal);
-    }
-
-    private static long count(TargetCluster cluster, String index) {
-        cluster.require(api -> api.refresh(List.of(index)));
-        return cluster.require(api -> api.count(index));
+        copies.keySet().retainAll(indices);
+        OwnCounts counts = new OwnCounts(source, target);
+        List<String> unequal = new ArrayList<>(counts.unequal(copies));
+        indices.stream().filter(index -> !copies.containsKey(index)).forEach(unequal::add);
+        return new Count(counts.onTarget(List.copyOf(copies.values())), unequal);
     }
 
     /** The write marks from before the last order Finish, by index. */
@@ -356,14 +358,16 @@ public final class DocumentCopy {
 
     private void change(List<WantedCopy> copies, Function<WantedCopy, Map<String, Optional<String>>> settings) {
         TargetView view = view();
+        Map<Map<String, Optional<String>>, List<String>> byValues = new LinkedHashMap<>();
         for (WantedCopy copy : copies) {
             Map<String, Optional<String>> values = settings.apply(copy);
-            if (!values.isEmpty()
-                    && view.isCopy(copy.target())
-                    && view.ledger().entry(copy.target()).orElseThrow().own()) {
-                target.require(api -> api.putSettings(copy.target(), values));
+            if (view.isCopy(copy.target())
+                    && view.ledger().entry(copy.target()).orElseThrow().own()
+                    && !view.hasSettings(copy.target(), values)) {
+                byValues.computeIfAbsent(values, first -> new ArrayList<>()).add(copy.target());
             }
         }
+        byValues.forEach((values, indices) -> target.require(api -> api.putSettingsOfAll(indices, values)));
     }
 
     /** Removes the Job. The next order starts another one. */

@@ -80,6 +80,12 @@ final class TargetView {
                 && value.equals(indices.get(index).settings().get(key));
     }
 
+    /** Whether an index of the target has these values, and lacks the settings that have none. */
+    boolean hasSettings(String index, Map<String, Optional<String>> values) {
+        return values.entrySet().stream().allMatch(value -> value.getValue()
+                .equals(Optional.ofNullable(indices.get(index).settings().get(value.getKey()))));
+    }
+
     boolean hasAlias(String alias, String index) {
         return aliases.stream()
                 .anyMatch(found -> found.alias().equals(alias) && found.index().equals(index));

@@ -307,17 +307,31 @@ public interface HttpIndices extends IndexApi {
 
     @Override
     default Reply<Outcome<WriteBlock>> blockWrites(String index) {
+        return blockWrites(List.of(index), ONE);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> blockWrites(List<String> indices) {
+        Map<String, String> parameters = new HashMap<>(ONE);
+        parameters.put("ignore_unavailable", "true");
+        return Requests.untilRefusal(requests -> {
+            ExactNameClient.parts(indices).forEach(part -> requests.accepted(blockWrites(part, parameters)));
+            return new Done();
+        });
+    }
+
+    private Reply<Outcome<WriteBlock>> blockWrites(List<String> indices, Map<String, String> parameters) {
         Request<WriteBlock> request = Request.typed(
-                ONE,
+                parameters,
                 es -> blocked(
-                        index, es.indices().addBlock(add -> add.index(index).block(IndicesBlockOptions.Write))));
-        return sendIfSupported(request, index);
+                        indices, es.indices().addBlock(add -> add.index(indices).block(IndicesBlockOptions.Write))));
+        return sendIfSupported(request, indices.toArray(String[]::new));
     }
 
     /** An index that was blocked before is not listed, and no shards acknowledge it. */
-    private static WriteBlock blocked(String index, AddBlockResponse answer) {
+    private static WriteBlock blocked(List<String> indices, AddBlockResponse answer) {
         boolean before = answer.indices().isEmpty();
-        boolean done = answer.indices().stream().allMatch(entry -> entry.name().equals(index) && entry.blocked());
+        boolean done = answer.indices().stream().allMatch(entry -> indices.contains(entry.name()) && entry.blocked());
         require(
                 answer.acknowledged() && done && (before || answer.shardsAcknowledged()),
                 "writes may still be possible");
@@ -325,7 +339,7 @@ public interface HttpIndices extends IndexApi {
     }
 
     /** A server that does not support the request refuses it, too. */
-    private <T> Reply<Outcome<T>> sendIfSupported(Request<T> request, String name) {
+    private <T> Reply<Outcome<T>> sendIfSupported(Request<T> request, String... name) {
         Request<Outcome<T>> refusable = request.as(Kind.SLOW).refusable();
         return client().ask(
                         refusable.accepting(error -> error.isNoSuchRequest()

@@ -116,6 +116,9 @@ public interface IndexApi {
      */
     Reply<Outcome<WriteBlock>> blockWrites(String index);
 
+    /** The same for many indices, with few requests. Those that do not exist are left out. */
+    Reply<Outcome<Done>> blockWrites(List<String> indices);
+
     /** Removes the write block of an index. */
     Reply<Outcome<Done>> allowWrites(String index);
 

@@ -139,9 +139,9 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     @Override
     public Reply<Outcome<Map<String, WriteState>>> writeStates(List<String> indices) {
         String statistics =
-                "/_stats/indexing?level=shards&ignore_unavailable=true&filter_path=indices.*.shards.*.routing,"
+                "/_stats/docs,indexing?level=shards&ignore_unavailable=true&filter_path=indices.*.shards.*.routing,"
                         + "indices.*.shards.*.seq_no.max_seq_no,indices.*.shards.*.indexing.*_total,"
-                        + "indices.*.shards.*.commit.user_data.history_uuid";
+                        + "indices.*.shards.*.commit.user_data.history_uuid,indices.*.shards.*.docs.count";
         String settings = "/_settings/index.uuid,index.number_of_shards?ignore_unavailable=true";
         return Requests.untilRefusal(requests -> {
             Map<String, WriteState> states = new TreeMap<>();
@@ -161,11 +161,27 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     }
 
     @Override
-    public Reply<Outcome<Done>> blockWritesBySetting(String index) {
-        return client.askRefusable(
-                Kind.SLOW,
-                Request.put(path(index) + "/_settings?master_timeout=20s", object().put("index.blocks.write", true)),
-                index);
+    public Reply<Outcome<Done>> blockWritesBySetting(List<String> indices) {
+        return Outcome.map(
+                client.askInParts(indices, part -> Request.put(
+                                path(part) + "/_settings?master_timeout=20s&ignore_unavailable=true",
+                                object().put("index.blocks.write", true))
+                        .withResult(List.<Done>of())
+                        .as(Kind.SLOW)),
+                parts -> new Done());
+    }
+
+    @Override
+    public Reply<Outcome<Long>> count(List<String> indices, boolean hasSearchPipeline) {
+        String search = "/_search?size=0&track_total_hits=true&search_pipeline=_none";
+        return Outcome.map(
+                client.askInParts(indices, part -> (hasSearchPipeline
+                                ? Request.get(
+                                        path(part) + search, LayoutJson.Searched.class, all -> List.of(all.total()))
+                                : Request.get(
+                                        path(part) + "/_count", LayoutJson.Counted.class, all -> List.of(all.total())))
+                        .as(Kind.SLOW)),
+                parts -> parts.stream().mapToLong(Long::longValue).sum());
     }
 
     @Override

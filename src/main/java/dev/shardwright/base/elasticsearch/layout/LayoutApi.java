@@ -48,7 +48,14 @@ public interface LayoutApi {
      * The write block of versions before 7.9. It does not wait for writes that have begun, so {@link #writeStates} can still
      * change.
      */
-    Reply<Outcome<Done>> blockWritesBySetting(String index);
+    Reply<Outcome<Done>> blockWritesBySetting(List<String> indices);
+
+    /**
+     * The documents of all these indices together.
+     *
+     * @param hasSearchPipeline whether one of them has a default search pipeline of OpenSearch, which could hide some
+     */
+    Reply<Outcome<Long>> count(List<String> indices, boolean hasSearchPipeline);
 
     /** The source of a document, also before a refresh; empty if the index does not have it. */
     Reply<Outcome<Optional<JsonNode>>> document(String index, String id);

@@ -88,6 +88,24 @@ final class LayoutJson {
         }
     }
 
+    record Counted(@JsonProperty("_shards") ClusterJson.ResponseCount responses, long count) {
+        long total() {
+            require(responses.isComplete() && responses.total() > 0, "not every shard was counted");
+            return count;
+        }
+    }
+
+    record Searched(@JsonProperty("_shards") ClusterJson.ResponseCount responses, boolean timedOut, Hits hits) {
+        record Hits(Total total) {}
+
+        record Total(long value) {}
+
+        long total() {
+            require(!timedOut, "the search has timed out");
+            return new Counted(responses, hits.total.value).total();
+        }
+    }
+
     record Writes(Optional<Map<String, Shards>> indices) {
         Map<String, WriteState> states(Map<String, Settings> settings) {
             Map<String, WriteState> states = new TreeMap<>();
@@ -120,16 +138,28 @@ final class LayoutJson {
                     ? Optional.of(WriteState.historyOf(
                             primaries.stream().map(Copy::history).toList()))
                     : Optional.empty();
-            return Optional.of(new WriteState(uuid, Digest.shortOf(List.of(uuid, writes)), history));
+            Optional<Long> stored = primaries.stream().allMatch(copy -> copy.docs.isPresent())
+                    ? Optional.of(primaries.stream()
+                            .mapToLong(copy -> copy.docs.get().count)
+                            .sum())
+                    : Optional.empty();
+            return Optional.of(new WriteState(uuid, Digest.shortOf(List.of(uuid, writes)), history, stored));
         }
     }
 
-    record Copy(Routing routing, Optional<SequenceNumber> seqNo, Optional<Commit> commit, Counters indexing) {
+    record Copy(
+            Routing routing,
+            Optional<SequenceNumber> seqNo,
+            Optional<Commit> commit,
+            Optional<Stored> docs,
+            Counters indexing) {
         record Routing(boolean primary, String state, String node) {
             boolean isStartedPrimary() {
                 return primary && (state.equals("STARTED") || state.equals("RELOCATING"));
             }
         }
+
+        record Stored(long count) {}
 
         record Commit(UserData userData) {}
 

@@ -363,6 +363,18 @@ class HttpIndicesTest extends OneDataServerTest {
         assertThat(acceptedValue(api.blockWrites("a"))).isEqualTo(WriteBlock.THERE_BEFORE);
     }
 
+    @Test
+    void blocksManyIndicesWithOneRequest() {
+        server.answers(200, IndexAnswers.BLOCKED);
+
+        acceptedValue(api.blockWrites(List.of("a", "gone")));
+
+        assertThat(server.requests())
+                .singleElement()
+                .asString()
+                .contains("gone/_block/write", "ignore_unavailable=true");
+    }
+
     static Stream<Arguments> unknown() {
         return Stream.of(
                 Arguments.of(405, DetailAnswers.WRONG_METHOD, "Incorrect HTTP method for uri"),

@@ -119,7 +119,7 @@ class HttpLayoutsTest extends OneDataServerTest {
 
     private Map<String, WriteState> states(String uuid, int shards, String copy) {
         answers(Map.of(
-                "/a/_stats/indexing",
+                "/a/_stats/docs,indexing",
                 "{\"indices\": {\"a\": {\"shards\": {\"0\": [" + copy + "]}}}}",
                 "/a/_settings/index.uuid,index.number_of_shards",
                 "{\"a\": {\"settings\": {\"index\": {\"uuid\": \"%s\", \"number_of_shards\": \"%d\"}}}}"
