@@ -21,6 +21,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.LifecycleApi.IndexSegments;
 import dev.shardwright.lifecycle.plan.age.AgeRule;
 import dev.shardwright.lifecycle.plan.age.IndexFacts;
+import dev.shardwright.lifecycle.plan.age.NameDate;
 import dev.shardwright.lifecycle.plan.age.WriteIndexRule;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.verification.Counted;
@@ -49,6 +50,19 @@ class LifecycleRulesTest {
             List<DataStreamInfo> streams, List<AliasInfo> aliases, Map<String, Instant> rollovers) {
         return new IndexFacts(
                 List.of(), streams, aliases, rollovers, Map.of(), Map.of(), Map.of(), Map.of("a", LATER), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app-2024.01.01-000042, 2025-01-01", "app-2025.06.01-000042, 2025-06-02", "app-2024.01.01, 2024-01-02"})
+    void anIndexOfASeriesThatWasCreatedAgainCountsFromThenAtTheEarliest(String name, String day) {
+        IndexAge age = Serialization.unmarshal("from: Name", IndexAge.class);
+
+        assertThat(AgeRule.since(
+                        index(name),
+                        age,
+                        Optional.of(NameDate.of("yyyy.MM.dd")),
+                        facts(List.of(), List.of(), Map.of())))
+                .contains(Instant.parse(day + "T00:00:00Z"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 public final class AgeRule {
     private static final String CREATED = "index.creation_date";
 
+    /** The name of an index that a rollover has created. */
+    private static final Pattern COUNTED = Pattern.compile(".*-0[0-9]{5}");
+
     private AgeRule() {}
 
     /** The time; empty if it is not known. */
@@ -21,6 +25,11 @@ public final class AgeRule {
             IndexDetails index, IndexAge age, Optional<NameDate> names, IndexFacts facts) {
         String name = index.name();
         Optional<Instant> rollover = Optional.ofNullable(facts.rollovers().get(name));
+        if (rollover.isEmpty() && COUNTED.matcher(name).matches()) {
+            // An index that was created again has lost its rollover, which was before that creation.
+            rollover = created(index);
+        }
+        Optional<Instant> earliest = rollover;
         if (lacksRollover(name, facts)) {
             return Optional.empty();
         }
@@ -33,7 +42,7 @@ public final class AgeRule {
                                         facts.newest().get(name))
                                 .map(newest -> later(newest, created)));
                 };
-        return since.map(time -> rollover.map(other -> later(time, other)).orElse(time));
+        return since.map(time -> earliest.map(other -> later(time, other)).orElse(time));
     }
 
     /** Whether a later index of its data stream is written to, and it is not known since when. */
