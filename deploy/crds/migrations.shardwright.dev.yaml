@@ -191,7 +191,8 @@ spec:
                   description: "Index settings during the restore. Afterwards the\
                     \ values from the snapshot are set again. Default: number_of_replicas:\
                     \ 0 and refresh_interval: -1. With method Documents, they apply\
-                    \ to the first copy, and there is no default."
+                    \ to the first copy, and the values of the source follow. {} changes\
+                    \ no setting."
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
                 indices:

@@ -13,6 +13,7 @@ import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.DocumentCopy;
+import dev.shardwright.migration.documents.HandOver;
 import dev.shardwright.migration.documents.LostCopies;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
@@ -44,6 +45,9 @@ final class DocumentSteps {
     /** After this time, the status gets the progress, and the workflow reads its resource again. */
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
 
+    /** As long as a Restore waits for the start of a replica. */
+    private static final Duration REPLICAS_START = Duration.ofSeconds(3);
+
     private final MigrationContext context;
     private final CatchUpSteps catchUp;
 
@@ -57,6 +61,7 @@ final class DocumentSteps {
             return;
         }
         DocumentCopy copy = context.documents();
+        awaitReplicas(copy.handOver());
         SourceIndices source = context.source();
         long documents = copy.countOnTarget(source.indices());
         String result =
@@ -64,22 +69,45 @@ final class DocumentSteps {
         if (context.spec().cutover() == null) {
             context.target().require(source);
             detachRemoved(source);
-            copy.handOver();
+            copy.handOver().beforeSwitch(context.now());
             context.aliases().hideRemoved();
             context.write(context.status().toBuilder()
                     .pendingPolicies(context.policies().pending(source))
                     .build());
             result += ". What was written to the source during the copy can be missing"
-                    + context.report().removed() + context.policies().start();
+                    + context.report().removed() + context.startPolicies();
             context.markLater();
         } else {
-            copy.settle();
             List<String> later = copy.untracked();
             result += later.isEmpty()
                     ? ""
                     : ". These indices stay empty until writes are blocked: " + ShortList.of(later);
         }
         context.next(context.report().copied(SnapshotReason.Verified, result, documents));
+    }
+
+    /**
+     * Gives the copies their replicas, and waits for them. A replica does not show whether a node will take it, so the
+     * wait ends when none has been copied for a moment.
+     */
+    private void awaitReplicas(HandOver handOver) {
+        List<String> indices = handOver.settle();
+        Instant start = context.now();
+        Instant moved = start;
+        while (true) {
+            HandOver.Replicas left = handOver.replicas(indices);
+            if (left.copying() > 0) {
+                moved = context.now();
+                if (moved.isAfter(start.plus(ATTEMPT))) {
+                    throw new WaitingException(
+                            running(),
+                            "copying replicas on the target: " + (left.copying() + left.unassigned()) + " left");
+                }
+            } else if (left.unassigned() == 0 || context.now().isAfter(moved.plus(REPLICAS_START))) {
+                return;
+            }
+            context.run().sleep(POLL);
+        }
     }
 
     private void detachRemoved(SourceIndices source) {

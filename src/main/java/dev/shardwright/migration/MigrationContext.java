@@ -225,6 +225,13 @@ final class MigrationContext {
         return new MigrationAliases(this);
     }
 
+    /** Starts the lifecycle policies, with all else that the copies get after the switch. Returns the end of the result. */
+    String startPolicies() {
+        return spec().copiesDocuments()
+                ? documents().handOver().afterSwitch(now(), policies()::start)
+                : policies().start();
+    }
+
     TargetPolicies policies() {
         return new TargetPolicies(migration(), references, clusters);
     }

@@ -81,7 +81,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            String remark = context.policies().start();
+            String remark = context.startPolicies();
             if (!remark.isEmpty()) {
                 references.warn(deleted, SnapshotReason.LeftBehind, "the Migration is deleted" + remark);
             }

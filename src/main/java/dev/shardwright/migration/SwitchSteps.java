@@ -43,7 +43,7 @@ final class SwitchSteps {
             }
             context.mark(MigrationMark.State.Switching, context.clusters().source());
             if (context.spec().copiesDocuments()) {
-                context.documents().handOver();
+                context.documents().handOver().beforeSwitch(context.now());
             }
             context.aliases().hideRemoved();
             Map<String, Long> operations = new TargetWrites(context).atSwitch();
@@ -62,10 +62,13 @@ final class SwitchSteps {
             context.clusters().createAliases(context.spec().cutover().aliases(), () -> requireRecent(checked));
             traffic.pointingTo(context.spec().target(), service).ifPresent(context.references()::apply);
         }
+        boolean hasMore = !context.status().pendingPolicies().isEmpty()
+                || (context.spec().copiesDocuments()
+                        && context.documents().handOver().hasLastSteps());
         context.write(
-                context.status().pendingPolicies().isEmpty()
-                        ? context.report().switched("")
-                        : context.report().at(Phase.StartingPolicies));
+                hasMore
+                        ? context.report().at(Phase.StartingPolicies)
+                        : context.report().switched(""));
     }
 
     /** Prepares the target if an earlier release has reached the switch without a check of it. */
@@ -116,7 +119,7 @@ final class SwitchSteps {
     void startPolicies() {
         context.markLater();
         context.mark(MigrationMark.State.Succeeded, context.clusters().target());
-        String remark = context.policies().start();
+        String remark = context.startPolicies();
         context.write(context.report().switched(remark));
     }
 }

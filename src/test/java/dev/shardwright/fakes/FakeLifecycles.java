@@ -102,14 +102,24 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
                         : old);
     }
 
+    @Override
+    default Reply<Outcome<String>> rollOverAs(String alias, String name) {
+        return rollOverAlias(alias, Optional.of(name));
+    }
+
     /** Like MetadataRolloverService: an alias needs a write index, and the flag moves to the new one. */
-    private Reply<Outcome<String>> rollOverAlias(String alias) {
+    private Reply<Outcome<String>> rollOverAlias(String alias, Optional<String> name) {
         for (FakeIndex old : List.copyOf(cluster().indices.values())) {
             if (old.aliases.getOrDefault(alias, false)) {
                 cluster().change("rolls over " + alias);
                 int number = Integer.parseInt(old.name.substring(old.name.lastIndexOf('-') + 1));
                 FakeIndex next = new FakeIndex(
-                        "%s-%06d".formatted(alias, number + 1), cluster().newId(), 1, Map.of());
+                        name.map(given -> given.replace("{now/d}", "2026.05.01").replaceAll("[<>]", ""))
+                                .orElse("%s-%06d".formatted(alias, number + 1)),
+                        cluster().newId(),
+                        1,
+                        Map.of());
+                name.ifPresent(given -> next.settings.put("index.provided_name", given));
                 old.aliases.put(alias, false);
                 next.aliases.put(alias, true);
                 cluster().add(next);
@@ -135,7 +145,7 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
     @Override
     default Reply<Outcome<String>> rollOverTarget(String name) {
         if (cluster().indices.values().stream().anyMatch(index -> index.aliases.containsKey(name))) {
-            return rollOverAlias(name);
+            return rollOverAlias(name, Optional.empty());
         }
         Map<String, String> template = cluster().streamTemplates.get(name);
         if (template == null) {

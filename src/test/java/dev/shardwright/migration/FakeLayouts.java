@@ -15,6 +15,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.layout.LayoutApi;
+import dev.shardwright.base.elasticsearch.layout.StreamPart;
 import dev.shardwright.base.elasticsearch.layout.WriteState;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
 final class FakeLayouts implements LayoutApi {
     final Map<String, ObjectNode> mappings = new HashMap<>();
     final Map<String, JsonNode> documents = new HashMap<>();
+    /** What the answer about a data stream has beside its name. */
+    final Map<String, ObjectNode> streams = new HashMap<>();
+
     final Set<String> templates = new TreeSet<>();
 
     /** How many nested documents an index has. */
@@ -117,7 +121,12 @@ final class FakeLayouts implements LayoutApi {
 
     IndexDefinition layoutOf(FakeIndex index) {
         ObjectNode aliases = JsonNodeFactory.instance.objectNode();
-        index.aliases.keySet().forEach(aliases::putObject);
+        index.aliases.forEach((alias, writes) -> {
+            ObjectNode options = aliases.putObject(alias);
+            if (writes) {
+                options.put("is_write_index", true);
+            }
+        });
         return new IndexDefinition(
                 index.name,
                 index.uuid,
@@ -192,9 +201,39 @@ final class FakeLayouts implements LayoutApi {
                         name,
                         Stream.concat(indices.stream(), stream.indices().stream())
                                 .distinct()
-                                .toList())
+                                .toList(),
+                        stream.failures(),
+                        false,
+                        false)
                 : stream);
         return accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<Done>> addFailureIndices(String name, List<String> indices) {
+        cluster.streams.replaceAll(stream -> stream.name().equals(name)
+                ? new DataStreamInfo(name, stream.indices(), indices, false, false)
+                : stream);
+        return accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<ObjectNode>> dataStream(String name) {
+        return accepted(stream(name).deepCopy().put("name", name));
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putStreamPart(String name, StreamPart part, ObjectNode body) {
+        switch (part) {
+            case OPTIONS -> stream(name).setAll(body);
+            case SETTINGS -> stream(name).set("settings", body);
+            case MAPPINGS -> stream(name).set("mappings", body);
+        }
+        return accepted(new Done());
+    }
+
+    private ObjectNode stream(String name) {
+        return streams.computeIfAbsent(name, first -> JsonNodeFactory.instance.objectNode());
     }
 
     @Override

@@ -268,17 +268,6 @@ class MigrationLifecycleTest {
                 .isEqualTo(Map.of(Application.POLICY, "month", ALIAS, "app", COMPLETE, "true"));
     }
 
-    @Test
-    void aSeriesWithDateMathIsNamedWithItsNextRollover() {
-        DocumentWorld world = new DocumentWorld(1, PROCEED);
-        FakeIndex index = world.add("app-2027.01.07-000009");
-        index.settings.putAll(Map.of(ALIAS, "app", "index.provided_name", "<app-{now/d}-000009>"));
-        index.aliases.put("app", true);
-
-        assertThat(world.run(60).status().checks().remarks())
-                .anyMatch(text -> text.contains("es new POST '/app/_rollover/%3Capp-%7Bnow%2Fd%7D-000010%3E'"));
-    }
-
     @ParameterizedTest
     @CsvSource({
         "365d, true,  '', 365d, true",

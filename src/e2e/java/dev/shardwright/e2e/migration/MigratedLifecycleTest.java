@@ -3,6 +3,7 @@ package dev.shardwright.e2e.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -82,12 +83,17 @@ class MigratedLifecycleTest {
                  "template": {"settings": {"number_of_replicas": 0}, "lifecycle": {"data_retention": "7d"}}}""");
         from.send("POST", "/events/_doc", "{\"@timestamp\": \"2027-01-07T00:00:00Z\"}");
         from.send("PUT", "/_data_stream/events/_lifecycle", "{\"data_retention\": \"365d\"}");
+        String last = beginSeriesWithAnEarlierDate();
+        from.send("PUT", "/archive", "{\"settings\": {\"number_of_replicas\": 0, \"lifecycle.name\": \"idle\"}}");
+        from.index("archive", 3);
+        from.send("PUT", "/archive/_settings", "{\"index.blocks.read_only\": true}");
+        long start = System.currentTimeMillis();
 
         resources.apply("Migration", "documents", """
                 source: {clusterRef: {name: old}}
                 target: {clusterRef: {name: new}}
                 method: Documents
-                indices: ["metrics-app-*", "logs-app-*", events]
+                indices: ["metrics-app-*", "logs-app-*", events, "dated-*", archive]
                 cutover: {move: Proceed}
                 """);
         resources.await(Migration.class, "documents", "Stalled", "True", "TargetNotPrepared", SOON);
@@ -110,6 +116,41 @@ class MigratedLifecycleTest {
         assertThat(to.count("app")).isEqualTo(31);
         assertThat(to.get("/_data_stream/events/_lifecycle").findValuesAsText("data_retention"))
                 .containsExactly("365d");
+        assertThat(to.get("/migrated-ds-events*/_settings?expand_wildcards=all")
+                        .findValue("origination_date")
+                        .asLong())
+                .isGreaterThan(start);
+        assertThat(to.get("/archive/_settings?flat_settings")
+                        .findValue("settings")
+                        .toString())
+                .contains("\"index.blocks.read_only\":\"true\"", "\"index.lifecycle.name\":\"idle\"")
+                .doesNotContain("refresh_interval");
+
+        // The former write index has a date that is older than the retention, and must stay all the same.
+        awaitStep(to, last, "complete");
+        assertThat(to.count(last)).isEqualTo(5);
+        to.send("POST", "/dated/_rollover", null);
+        assertThat(to.get("/dated/_settings").findValuesAsText("provided_name"))
+                .containsExactlyInAnyOrder(last, "<dated-{now/d-30d}-000002>", "<dated-{now/d-30d}-000003>");
+    }
+
+    /** Returns the name of its write index, which ILM deletes as soon as it has rolled over. */
+    private static String beginSeriesWithAnEarlierDate() {
+        from.send("PUT", "/_ilm/policy/idle", "{\"policy\": {\"phases\": {}}}");
+        from.send("PUT", "/_ilm/policy/week", """
+                {"policy": {"phases": {"hot": {"actions": {"rollover": {"max_docs": 1000}}},
+                                       "delete": {"min_age": "7d", "actions": {"delete": {}}}}}}""");
+        from.send("PUT", "/_index_template/dated", """
+                {"index_patterns": ["dated-*"], "template": {"settings":
+                  {"number_of_replicas": 0, "lifecycle.name": "week", "lifecycle.rollover_alias": "dated"}}}""");
+        String index = from.send("PUT", "/" + UrlText.of("<dated-{now/d-30d}-000001>"), """
+                        {"aliases": {"dated": {"is_write_index": true}},
+                         "settings": {"lifecycle.parse_origination_date": true}}""")
+                .path("index")
+                .asText();
+        from.index("dated", 5);
+        awaitStep(from, index, "check-rollover-ready");
+        return index;
     }
 
     @Test

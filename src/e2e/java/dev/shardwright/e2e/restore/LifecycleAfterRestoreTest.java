@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Console;
@@ -60,7 +61,12 @@ class LifecycleAfterRestoreTest {
         prepare();
         backUp("first");
 
-        assertAll(this::streams, this::replacedAfterItsRollover, this::interruptedAction, this::shrunk);
+        assertAll(
+                this::streams,
+                this::replacedAfterItsRollover,
+                this::replacedInADatedSeries,
+                this::interruptedAction,
+                this::shrunk);
     }
 
     private void prepare() {
@@ -82,6 +88,14 @@ class LifecycleAfterRestoreTest {
         write(LOGS, 2);
         write(EVENTS, 3);
         write("app", 2);
+        api.send("PUT", "/_index_template/dated", """
+                {"index_patterns": ["dated-*"], "template": {"settings": {"number_of_replicas": 0, "lifecycle.name": "app",
+                  "lifecycle.rollover_alias": "dated", "lifecycle.parse_origination_date": true}}}""");
+        api.send(
+                "PUT",
+                "/" + UrlText.of("<dated-{now/d}-000001>"),
+                "{\"aliases\": {\"dated\": {\"is_write_index\": true}}}");
+        write("dated", 2);
 
         // Three shards cannot become two, so the snapshot finds ILM in the middle of this action.
         api.send("PUT", "/_ilm/policy/moving", """
@@ -116,6 +130,18 @@ class LifecycleAfterRestoreTest {
 
         until("ILM passes the rollover", () -> step("app-000001").equals("complete"));
         assertThat(api.count("app")).isEqualTo(2);
+    }
+
+    private void replacedInADatedSeries() {
+        String first = api.get("/dated/_settings").fieldNames().next();
+
+        restore(first + " --replace --snapshot first");
+
+        write("dated", 5);
+        until("the next rollover by ILM", () -> api.get("/dated/_settings").size() == 3);
+        assertThat(api.get("/dated/_settings").findValuesAsText("provided_name"))
+                .containsExactlyInAnyOrder(first, "<dated-{now/d}-000002>", "<dated-{now/d}-000003>");
+        assertThat(api.count(first)).isEqualTo(2);
     }
 
     private void interruptedAction() {

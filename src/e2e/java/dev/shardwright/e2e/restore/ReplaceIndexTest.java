@@ -4,7 +4,10 @@ import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILAB
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -18,14 +21,17 @@ import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
 import dev.shardwright.e2e.harness.versions.EachMajorVersion;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +79,12 @@ class ReplaceIndexTest {
                 """);
         List<String> names = List.of("orders", "closed", UrlText.of(ODD));
         names.forEach(name -> create(name, 2, 20));
+        api.send(
+                "PUT",
+                "/orders/_alias/earlier",
+                "{\"filter\": {\"ids\": {\"values\": [\"none\"]}}, \"index_routing\": \"7\"}");
+        api.send("PUT", "/orders/_alias/concealed", "{\"is_hidden\": true}");
+        ObjectNode inSnapshot = (ObjectNode) api.get("/orders/_alias").at("/orders/aliases");
         create("marked", 1, 1);
         api.send(
                 "PUT",
@@ -87,7 +99,7 @@ class ReplaceIndexTest {
 
         restoreWhatWasSavedDuringAReplacement();
         failWithoutRoomForTheClone();
-        replaceWhileClientsWrite();
+        replaceWhileClientsWrite(inSnapshot);
         replaceClosedAndBlocked();
 
         assertThat(api.get("/_cat/indices/*shardwright*?format=json&expand_wildcards=all"))
@@ -117,7 +129,7 @@ class ReplaceIndexTest {
         api.send("PUT", "/_cluster/settings", limit.replace("%s", "null"));
     }
 
-    private void replaceWhileClientsWrite() {
+    private void replaceWhileClientsWrite(ObjectNode inSnapshot) {
         api.send(
                 "PUT",
                 "/orders/_alias/shop",
@@ -125,18 +137,22 @@ class ReplaceIndexTest {
         api.send("PUT", "/_ilm/policy/idle", "{\"policy\": {\"phases\": {}}}");
         api.send("PUT", "/orders/_settings", "{\"index.lifecycle.name\": \"idle\"}");
         JsonNode aliases = api.get("/orders/_alias");
+        ((ObjectNode) aliases.at("/orders/aliases")).setAll(inSnapshot);
 
         AtomicBoolean isOver = new AtomicBoolean();
         List<CompletableFuture<Integer>> writers = Stream.of("orders", "shop")
                 .map(name ->
                         CompletableFuture.supplyAsync(() -> writeUntil(name, isOver), task -> new Thread(task).start()))
                 .toList();
+        CompletableFuture<List<String>> wrong =
+                CompletableFuture.supplyAsync(() -> searchUntil(isOver), task -> new Thread(task).start());
         String result;
         try {
             result = restore("in-use", REPLACE + "indices: [orders]", "True", "Verified");
         } finally {
             isOver.set(true);
         }
+        assertThat(wrong.join()).as("searches that found no index, or two").isEmpty();
         int confirmed = writers.stream().mapToInt(CompletableFuture::join).sum();
 
         ReplacedIndex kept =
@@ -182,7 +198,37 @@ class ReplaceIndexTest {
                 .flatMap(restore -> restore.getStatus().replaced().stream())
                 .toList();
         assertThat(kept).extracting(ReplacedIndex::documents).containsExactly(3L, 3L);
-        kept.forEach(index -> api.send("DELETE", "/" + UrlText.of(index.copy()), null));
+        Waiting.until(
+                "the kept copies in the status of the cluster",
+                Duration.ofMinutes(4),
+                () -> listedCopies().toString(),
+                () -> listedCopies().stream()
+                        .map(KeptCopy::name)
+                        .collect(Collectors.toSet())
+                        .equals(kept.stream().map(ReplacedIndex::copy).collect(Collectors.toSet())));
+        listedCopies().forEach(copy -> assertThat(paste(copy.deleteCommand())).isOne());
+    }
+
+    private List<KeptCopy> listedCopies() {
+        return resources.get(ElasticCluster.class, "single").getStatus().keptCopies();
+    }
+
+    /** Returns the complete answers to a pattern that are not from exactly one index. */
+    private List<String> searchUntil(AtomicBoolean isOver) {
+        List<String> wrong = new ArrayList<>();
+        while (!isOver.get()) {
+            try {
+                JsonNode answer = api.get("/orders*/_search?size=0");
+                int shards = answer.at("/_shards/total").asInt();
+                // The existing index has one shard, and the restored one two.
+                if (answer.at("/_shards/successful").asInt() == shards && shards != 1 && shards != 2) {
+                    wrong.add(answer.toString());
+                }
+            } catch (IllegalStateException e) {
+                // An index was deleted during the search, and the client is told so.
+            }
+        }
+        return wrong;
     }
 
     private void create(String name, int shards, int documents) {

@@ -183,6 +183,10 @@ public record RestoreSpec(
     /** The highest number of indices for which the record of a Restore fits into its status. */
     public static final int MOST_INDICES = 10_000;
 
+    /** The default of indexSettings, also for a Migration. */
+    public static final Map<String, Object> FASTEST_SETTINGS =
+            Map.of("number_of_replicas", 0, "refresh_interval", "-1");
+
     /** The value of indices that also selects all hidden data. */
     public static final List<String> EVERYTHING = List.of("*", ".*");
 
@@ -194,8 +198,7 @@ public record RestoreSpec(
         }
         includeGlobalState = Boolean.TRUE.equals(includeGlobalState);
         featureStates = Copies.of(featureStates);
-        indexSettings =
-                indexSettings == null ? Map.of("number_of_replicas", 0, "refresh_interval", "-1") : indexSettings;
+        indexSettings = indexSettings == null ? FASTEST_SETTINGS : indexSettings;
         ignoreIndexSettings = Copies.of(ignoreIndexSettings);
         lifecyclePolicies = lifecyclePolicies == null ? LifecyclePolicies.Remove : lifecyclePolicies;
         mountedIndices = mountedIndices == null ? MountedIndices.Restore : mountedIndices;

@@ -9,6 +9,8 @@ import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.LayoutRequest;
 import dev.shardwright.migration.documents.plan.CopyLedger;
+import dev.shardwright.migration.documents.plan.LastSteps;
+import dev.shardwright.migration.documents.plan.LastSteps.BlockedAtStart;
 import dev.shardwright.migration.documents.plan.OrderProgress;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -45,6 +47,22 @@ record ControlIndex(TargetCluster target, String name) {
 
     void answer(LayoutRequest request) {
         target.require(api -> api.layoutApi().putDocument(name, request.id(), Json.tree(request)));
+    }
+
+    LastSteps lastSteps() {
+        return read(LastSteps.ID, LastSteps.class).orElse(LastSteps.NONE);
+    }
+
+    void write(LastSteps steps) {
+        target.require(api -> api.layoutApi().putDocument(name, LastSteps.ID, Json.tree(steps)));
+    }
+
+    Optional<BlockedAtStart> blockedAtStart() {
+        return read(BlockedAtStart.ID, BlockedAtStart.class);
+    }
+
+    void write(BlockedAtStart blocked) {
+        target.require(api -> api.layoutApi().putDocument(name, BlockedAtStart.ID, Json.tree(blocked)));
     }
 
     OrderProgress progress(int order, int pods) {

@@ -19,13 +19,11 @@ import dev.shardwright.migration.documents.plan.VectorRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -83,8 +81,8 @@ public final class DocumentCopy {
         List<WantedCopy> copies = wanted.of(selection);
         TargetView view = view();
         obstacles.addAll(new CopyObstacles(target, wanted.vectors()).of(copies, view));
-        obstacles.addAll(new TargetStreams(migration.getSpec(), source, target)
-                .obstacles(selection.members().keySet()));
+        TargetStreams streams = new TargetStreams(migration.getSpec(), source, target);
+        obstacles.addAll(streams.obstacles(selection.members().keySet()));
         List<String> remarks = new ArrayList<>();
         List<String> existing = copies.stream()
                 .filter(copy -> view.use(copy) == TargetIndexRule.Use.Adopt)
@@ -115,7 +113,10 @@ public final class DocumentCopy {
                             + " and cost money: " + ShortList.of(inferred)
                             + ". The method Snapshots keeps the embeddings");
         }
-        remarks.addAll(new TargetRollovers(migration, source, target).remarks(copies));
+        Findings ofState = handOver().check(copies);
+        obstacles.addAll(ofState.obstacles());
+        remarks.addAll(ofState.remarks());
+        remarks.addAll(streams.remarks(selection.members().keySet()));
         copies.forEach(copy -> remarks.addAll(copy.translation().remarks()));
         return new Findings(obstacles, remarks);
     }
@@ -203,7 +204,9 @@ public final class DocumentCopy {
     public boolean order(int number, CopyOrder.Task task, Predicate<LostCopies> mayCopyAgain) {
         Selection selection = wanted.selection();
         CopyObstacles.tooMany(selection).ifPresent(why -> refuse(List.of(why)));
-        List<WantedCopy> copies = wanted.of(selection);
+        List<WantedCopy> copies = wanted.of(selection).stream()
+                .map(copy -> task == CopyOrder.Task.Compare ? copy : copy.afterFirstCopy())
+                .toList();
         TargetView view = viewWithHistories();
         refuse(new CopyObstacles(target, wanted.vectors()).of(copies, view));
         LostCopies lost = LostCopies.of(copies, view);
@@ -225,6 +228,9 @@ public final class DocumentCopy {
         });
         CopyLedger prepared =
                 new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view()).prepare(copies);
+        if (task == CopyOrder.Task.Compare) {
+            handOver().noteWriteBlocks(copies);
+        }
         WriteStates states =
                 prepared.equals(view.ledger()) ? view.states() : WriteStates.read(source, target, prepared);
         CopyLedger ledger = states.recordedIn(prepared, copies);
@@ -340,34 +346,8 @@ public final class DocumentCopy {
         return marks;
     }
 
-    /** Ends spec.indexSettings. */
-    public void settle() {
-        if (migration.getSpec().indexSettings() != null) {
-            change(wanted.of(wanted.selection()), WantedCopy::settingsAfterCopy);
-        }
-    }
-
-    /** Makes the copies what the application expects. Afterwards no order may follow: the pipelines would run for its documents. */
-    public void handOver() {
-        List<WantedCopy> copies = wanted.of(wanted.selection());
-        change(copies, WantedCopy::settingsAfterCopy);
-        change(copies, WantedCopy::pipelines);
-        new TargetRollovers(migration, source, target).handOver(copies, view());
-        new TargetStreams(migration.getSpec(), source, target).assemble(copies, Set.copyOf(copies().values()));
-    }
-
-    private void change(List<WantedCopy> copies, Function<WantedCopy, Map<String, Optional<String>>> settings) {
-        TargetView view = view();
-        Map<Map<String, Optional<String>>, List<String>> byValues = new LinkedHashMap<>();
-        for (WantedCopy copy : copies) {
-            Map<String, Optional<String>> values = settings.apply(copy);
-            if (view.isCopy(copy.target())
-                    && view.ledger().entry(copy.target()).orElseThrow().own()
-                    && !view.hasSettings(copy.target(), values)) {
-                byValues.computeIfAbsent(values, first -> new ArrayList<>()).add(copy.target());
-            }
-        }
-        byValues.forEach((values, indices) -> target.require(api -> api.putSettingsOfAll(indices, values)));
+    public HandOver handOver() {
+        return new HandOver(migration, control, wanted, this::view);
     }
 
     /** Removes the Job. The next order starts another one. */

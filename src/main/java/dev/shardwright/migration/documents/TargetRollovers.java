@@ -1,26 +1,25 @@
 package dev.shardwright.migration.documents;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.elasticsearch.layout.DatedSeries;
+import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.migration.plan.TargetRequest;
-import java.util.ArrayList;
+import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Lets ILM roll the copies of documents over. They are new indices, which lack what the server knows about the old ones. */
 record TargetRollovers(Migration migration, TargetCluster source, TargetCluster target) {
-    /** A name with date math and a counter, as the server keeps it to form the next name. */
-    private static final Pattern DATED = Pattern.compile("(<.*-)(\\d{1,9})>");
-
     /** An empty index that the user has created gets these settings too, because it gets the policy. */
-    void handOver(List<WantedCopy> copies, TargetView view) {
+    void prepare(List<WantedCopy> copies, TargetView view, TargetSettings settings) {
         List<WantedCopy> rolling = copies.stream()
                 .filter(copy -> copy.rolloverAlias().isPresent() && view.isCopy(copy.target()))
                 .toList();
@@ -30,34 +29,47 @@ record TargetRollovers(Migration migration, TargetCluster source, TargetCluster 
         Set<String> rolledOver = source.require(api ->
                         api.rollovers(rolling.stream().map(WantedCopy::name).toList()))
                 .keySet();
-        for (WantedCopy copy : rolling) {
-            Map<String, Optional<String>> values = copy.rolloverSettings(rolledOver.contains(copy.name()));
-            if (!values.entrySet().stream()
-                    .allMatch(value -> view.hasSetting(
-                            copy.target(), value.getKey(), value.getValue().orElseThrow()))) {
-                target.require(api -> api.putSettings(copy.target(), values));
-            }
-        }
+        rolling.forEach(copy -> settings.want(copy.target(), copy.rolloverSettings(rolledOver.contains(copy.name()))));
     }
 
-    /** No request can give an index the date math of another one, so the user must start such a series again. */
-    List<String> remarks(List<WantedCopy> copies) {
-        List<String> remarks = new ArrayList<>();
-        for (WantedCopy copy : copies) {
-            Matcher name = DATED.matcher(
-                    copy.source().settings().path("index.provided_name").asText());
-            if (copy.isWriteIndex() && name.matches()) {
-                String next = String.format(Locale.ROOT, "%s%06d>", name.group(1), Integer.parseInt(name.group(2)) + 1);
-                remarks.add("the indices that follow " + copy.target() + " on the target keep the date in its name, and"
-                        + " index.lifecycle.parse_origination_date would take them for that old. To get current dates,"
-                        + " roll over once when the Migration has succeeded: "
-                        + TargetRequest.text(
-                                migration,
-                                "POST",
-                                "/" + UrlText.of(copy.rolloverAlias().orElseThrow()) + "/_rollover/"
-                                        + UrlText.of(next)));
-            }
+    /** ILM would delete each later index of such a series directly after its rollover. */
+    static List<String> obstacles(List<OriginalIndex> indices) {
+        return indices.stream()
+                .filter(index -> index.hasPolicy() && index.isOn(OriginalIndex.AGE_FROM_NAME))
+                .flatMap(index -> DatedSeries.of(index).stream())
+                .filter(series -> !series.isAutomatic())
+                .map(series -> "the indices after " + series.index() + " would keep its date in their names, and ILM"
+                        + " would delete them by that date. On the source, mark it with is_write_index for the alias of its"
+                        + " policy, and do not rename it. Or add " + OriginalIndex.AGE_FROM_NAME
+                        + " to spec.ignoreIndexSettings, so that ages count from the rollover")
+                .toList();
+    }
+
+    /**
+     * Rolls over once, with date math. It can be repeated.
+     *
+     * @return the end of the message of the result
+     */
+    String continueSeries(DatedSeries series, TargetView view, Instant now) {
+        String index = series.index();
+        if (!view.isCopy(index) || !series.needsRollover(view.aliases())) {
+            return "";
         }
-        return remarks;
+        if (view.setting(index, PolicyState.AGE_FROM).isPresent()
+                || view.setting(index, OriginalIndex.AGE_FROM_NAME).isPresent()) {
+            // The source keeps its write index, however old that is.
+            target.require(api -> api.putSettings(index, ageFrom(now)));
+        }
+        Outcome<String> next = target.ask(api -> api.rollOverAs(series.alias(), series.next()));
+        if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
+            return ". The target has refused a rollover (" + ErrorText.of(why) + "), so "
+                    + series.advice(TargetRequest.text(migration, "POST", series.path()));
+        }
+        TargetCluster.accepted(next);
+        return "";
+    }
+
+    static Map<String, Optional<String>> ageFrom(Instant time) {
+        return Map.of(PolicyState.AGE_FROM, Optional.of(Long.toString(time.toEpochMilli())));
     }
 }

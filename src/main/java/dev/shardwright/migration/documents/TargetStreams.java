@@ -1,19 +1,25 @@
 package dev.shardwright.migration.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.index.SwapApi;
+import dev.shardwright.base.elasticsearch.layout.RecreatedState;
+import dev.shardwright.base.elasticsearch.layout.StreamPart;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,54 +27,135 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes data streams of the copies of backing indices. */
 record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster target) {
 
-    /**
-     * The data stream gets a new write index from its template. It can be repeated.
-     *
-     * @param copied the indices of the target that are copies
-     */
-    void assemble(List<WantedCopy> copies, Set<String> copied) {
-        Map<String, List<String>> members = new TreeMap<>();
-        for (WantedCopy copy : copies) {
-            if (copy.stream().isPresent() && copied.contains(copy.target())) {
-                members.computeIfAbsent(copy.stream().get(), first -> new ArrayList<>())
-                        .add(copy.target());
-            }
-        }
+    /** The data stream gets a new write index from its template. It can be repeated. */
+    void assemble(List<WantedCopy> copies, TargetView view, Instant now) {
+        Map<String, List<WantedCopy>> members = new TreeMap<>();
+        copies.forEach(
+                copy -> copy.stream().ifPresent(stream -> members.computeIfAbsent(stream, first -> new ArrayList<>())
+                        .add(copy)));
         if (members.isEmpty()) {
             return;
         }
         Map<String, List<String>> existing = target.ask(DataApi::dataStreams).stream()
-                .collect(Collectors.toMap(DataStreamInfo::name, DataStreamInfo::indices));
-        members.forEach((stream, indices) -> {
+                .collect(Collectors.toMap(DataStreamInfo::name, DataStreamInfo::all));
+        List<DataStreamInfo> originals = source.ask(DataApi::dataStreams);
+        ElasticVersion server = versionOfTarget();
+        members.forEach((stream, all) -> {
             if (!existing.containsKey(stream)) {
                 target.require(api -> api.layoutApi().createDataStream(stream));
             }
-            List<String> missing = indices.stream()
-                    .filter(index -> !existing.getOrDefault(stream, List.of()).contains(index))
+            List<WantedCopy> missing = all.stream()
+                    .filter(copy -> !existing.getOrDefault(stream, List.of()).contains(copy.target()))
                     .toList();
             if (!missing.isEmpty()) {
-                copyLifecycle(stream);
-                target.require(api -> api.layoutApi().addBackingIndices(stream, missing));
+                DataStreamInfo original = original(stream, originals);
+                copyLifecycle(original, stream);
+                copyParts(original, stream, server);
+                setAges(original, missing, view, now);
+                add(original, stream, missing, server);
             }
         });
         copyAliases(members.keySet());
+    }
+
+    private DataStreamInfo original(String stream, List<DataStreamInfo> ofSource) {
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
+        return ofSource.stream()
+                .filter(candidate -> renamed.of(candidate.name()).equals(stream))
+                .findFirst()
+                .orElseThrow(() -> new WaitingException(
+                        ConnectionReason.UnexpectedAnswer, "the source no longer lists the data stream for " + stream));
+    }
+
+    /** Failures can have data that a pipeline would have removed, so they never become backing indices. */
+    private void add(DataStreamInfo original, String stream, List<WantedCopy> copies, ElasticVersion server) {
+        Map<Boolean, List<String>> areFailures = copies.stream()
+                .collect(Collectors.partitioningBy(
+                        copy -> original.failures().contains(copy.name()),
+                        Collectors.mapping(WantedCopy::target, Collectors.toList())));
+        if (!areFailures.get(false).isEmpty()) {
+            target.require(api -> api.layoutApi().addBackingIndices(stream, areFailures.get(false)));
+        }
+        if (!areFailures.get(true).isEmpty() && StreamPart.OPTIONS.isKnownTo(server)) {
+            target.require(api -> api.layoutApi().addFailureIndices(stream, areFailures.get(true)));
+        }
+    }
+
+    /**
+     * A copy has no rollover, so a lifecycle would count from its creation, although it took documents until now. An index
+     * that has ended on the source with a date of its own keeps that.
+     */
+    private void setAges(DataStreamInfo original, List<WantedCopy> copies, TargetView view, Instant now) {
+        Set<String> writing = Stream.of(original.indices(), original.failures())
+                .filter(indices -> !indices.isEmpty())
+                .map(List::getLast)
+                .collect(Collectors.toSet());
+        TargetSettings settings = new TargetSettings(view);
+        for (WantedCopy copy : copies) {
+            if (writing.contains(copy.name())
+                    || copy.translation().settings().path(PolicyState.AGE_FROM).asLong(-1) < 0) {
+                settings.want(copy.target(), TargetRollovers.ageFrom(now));
+            }
+        }
+        settings.sendTo(target);
+    }
+
+    private void copyParts(DataStreamInfo original, String stream, ElasticVersion server) {
+        JsonNode wanted = source.require(api -> api.layoutApi().dataStream(original.name()));
+        JsonNode present = target.require(api -> api.layoutApi().dataStream(stream));
+        for (StreamPart part : StreamPart.values()) {
+            ObjectNode body = part.of(wanted);
+            if (body.isEmpty() || !part.isKnownTo(server)) {
+                continue;
+            }
+            if (!body.equals(part.of(present))) {
+                target.require(api -> api.layoutApi().putStreamPart(stream, part, body));
+            }
+            if (part == StreamPart.MAPPINGS) {
+                // They apply only to new indices.
+                target.require(api -> api.rollOverTarget(stream));
+            }
+        }
+    }
+
+    /** What these data streams of the source will lose. */
+    List<String> remarks(Set<String> ofSource) {
+        if (ofSource.isEmpty()) {
+            return List.of();
+        }
+        Map<String, JsonNode> templates = templates(source);
+        ElasticVersion server = versionOfTarget();
+        List<String> remarks = new ArrayList<>();
+        for (DataStreamInfo stream : source.ask(DataApi::dataStreams)) {
+            if (ofSource.contains(stream.name())) {
+                JsonNode original = source.require(api -> api.layoutApi().dataStream(stream.name()));
+                remarks.addAll(RecreatedState.beforeCopy(new RecreatedState.Recreated(
+                        original,
+                        !stream.failures().isEmpty(),
+                        templates.getOrDefault(original.path("template").asText(), MissingNode.getInstance()),
+                        server)));
+            }
+        }
+        return remarks;
+    }
+
+    private ElasticVersion versionOfTarget() {
+        String version = target.ask(DataApi::identity).version();
+        return ElasticVersion.parse(version)
+                .orElseThrow(() -> new WaitingException(
+                        ConnectionReason.UnexpectedAnswer, "the target reports the unknown version " + version));
     }
 
     /**
      * A data stream can have another lifecycle than its template. This comes before the old indices, which the retention of
      * the template could delete. Without a lifecycle on the source, a template that the user has skipped decides.
      */
-    private void copyLifecycle(String stream) {
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
-        DataStreamInfo original = source.ask(DataApi::dataStreams).stream()
-                .filter(candidate -> renamed.of(candidate.name()).equals(stream))
-                .findFirst()
-                .orElseThrow(() -> new WaitingException(
-                        ConnectionReason.UnexpectedAnswer, "the source no longer lists the data stream for " + stream));
+    private void copyLifecycle(DataStreamInfo original, String stream) {
         Optional<ObjectNode> wanted = source.require(api -> api.streamLifecycle(original.name()));
         if (wanted.isPresent()) {
             target.require(api -> api.putStreamLifecycle(stream, wanted.get().put("enabled", original.managed())));

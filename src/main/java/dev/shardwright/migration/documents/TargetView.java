@@ -74,16 +74,19 @@ final class TargetView {
         return Optional.ofNullable(indices.get(index)).map(IndexDetails::uuid);
     }
 
-    /** Whether an index of the target has this value. */
-    boolean hasSetting(String index, String key, String value) {
-        return indices.containsKey(index)
-                && value.equals(indices.get(index).settings().get(key));
+    /** The value of a setting of an index of the target; empty if it has none. */
+    Optional<String> setting(String index, String key) {
+        return Optional.ofNullable(indices.get(index))
+                .map(found -> found.settings().get(key));
     }
 
-    /** Whether an index of the target has these values, and lacks the settings that have none. */
-    boolean hasSettings(String index, Map<String, Optional<String>> values) {
-        return values.entrySet().stream().allMatch(value -> value.getValue()
-                .equals(Optional.ofNullable(indices.get(index).settings().get(value.getKey()))));
+    /** Whether the Migration has created this copy. An index of the user keeps its own settings. */
+    boolean isOwn(String index) {
+        return isCopy(index) && ledger.entry(index).orElseThrow().own();
+    }
+
+    List<AliasInfo> aliases() {
+        return aliases;
     }
 
     boolean hasAlias(String alias, String index) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.selection.Selection;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,17 +57,23 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
                             stream.isPresent() ? WantedCopy.nameOfMember(renamed.ofMember(index)) : renamed.of(index);
                     IndexTranslation translation = IndexTranslation.of(layout, ignored::contains);
                     vectors.keepVectors(translation);
-                    copies.add(new WantedCopy(layout, translation, name, stream, meanwhile));
+                    copies.add(new WantedCopy(layout, translation, name, stream, meanwhileOf(translation, meanwhile)));
                 });
         return copies;
     }
 
-    private ObjectNode meanwhile() {
+    /** The settings of the copies during the first copy, flat. */
+    ObjectNode meanwhile() {
         ObjectNode flat = JsonNodeFactory.instance.objectNode();
-        if (spec.indexSettings() != null) {
-            flatten("", Json.tree(spec.indexSettings()), flat);
-        }
+        flatten("", Json.tree(Objects.requireNonNullElse(spec.indexSettings(), RestoreSpec.FASTEST_SETTINGS)), flat);
         return flat;
+    }
+
+    /** The server refuses an index whose writes would wait for more copies than it has. */
+    private static ObjectNode meanwhileOf(IndexTranslation index, ObjectNode meanwhile) {
+        return index.settings().path("index.write.wait_for_active_shards").asInt() > 1
+                ? meanwhile.deepCopy().without("index.number_of_replicas")
+                : meanwhile;
     }
 
     private static void flatten(String key, JsonNode value, ObjectNode flat) {

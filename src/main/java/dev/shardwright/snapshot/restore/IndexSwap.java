@@ -15,6 +15,8 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
+import dev.shardwright.base.elasticsearch.layout.DatedSeries;
+import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -150,6 +152,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                         count(place.copy()) instanceof Counted.Of(var count) ? count.documents() : null));
             }
             if (isSwapped(place) && made(place) != null) {
+                continueSeries(place);
                 inPlace.put(
                         place.name(),
                         new RestoredIndex(
@@ -160,6 +163,31 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         Map<String, String> targets = new TreeMap<>();
         places.forEach(place -> targets.put(place.source(), place.name()));
         return record.withIndices(record.names(), targets, record.missing()).withRestored(inPlace);
+    }
+
+    /** A clone lacks the date math in the name of its original. */
+    private void continueSeries(Place place) {
+        DatedSeries series = place.recorded().series();
+        if (series == null
+                || !series.index().equals(place.name())
+                || !series.needsRollover(cluster().ask(DataApi::aliases))) {
+            return;
+        }
+        Outcome<String> next = cluster().ask(api -> api.rollOverAs(series.alias(), series.next()));
+        if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
+            warn("The rollover was refused (" + ErrorText.of(why) + "), so "
+                    + series.advice(at.commands().request("POST", series.path())));
+        } else {
+            TargetCluster.accepted(next);
+        }
+    }
+
+    /** Adds a sentence to the result. */
+    private void warn(String warning) {
+        RestoreRecord stored = at.references().record(at.restore()).orElse(record);
+        if (!stored.coverage().warnings().contains(warning)) {
+            at.save(stored.withWarning(warning));
+        }
     }
 
     /** The swap gives each restored index an alias. When that index is gone too, the name and the copy show it. */
@@ -209,7 +237,8 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     /** After the swap there is no way back. Some versions count a clone at its full size against the disk watermarks. */
     private void tryClone(Place place) {
         deleteTrial();
-        Map<String, Optional<String>> settings = Map.of("index.number_of_replicas", Optional.of("0"));
+        Map<String, Optional<String>> settings =
+                Map.of("index.number_of_replicas", Optional.of("0"), OriginalIndex.AGE_FROM_NAME, Optional.empty());
         requireAccepted(
                 cluster().ask(api -> api.cloneIndex(place.restored().name(), replacement.trialName(), settings)),
                 "the restored index could not be cloned");
@@ -273,8 +302,13 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         }
         requireAccepted(cluster().ask(api -> api.blockWrites(place.name())), place.name() + " could not be blocked");
         Map<String, Optional<String>> settings = cloneSettings(place.named(), true);
-        // A pipeline that an index names cannot be deleted.
-        Stream.of(Replacement.POLICY, Replacement.BLOCKED_BY, "index.default_pipeline", "index.final_pipeline")
+        // A pipeline that an index names cannot be deleted. ILM refuses a name without the date that it shall read.
+        Stream.of(
+                        Replacement.POLICY,
+                        OriginalIndex.AGE_FROM_NAME,
+                        Replacement.BLOCKED_BY,
+                        "index.default_pipeline",
+                        "index.final_pipeline")
                 .forEach(key -> settings.put(key, Optional.empty()));
         requireAccepted(
                 cluster().ask(api -> api.cloneIndex(place.name(), replacement.copyName(place.recorded()), settings)),
@@ -342,13 +376,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         requireNoLateSnapshot();
         places.forEach(this::tryClone);
         ParkedAliases.Returning returning = parked().returning();
-        RestoreRecord warned = record;
-        for (String warning : returning.warnings()) {
-            warned = warned.withWarning(warning);
-        }
-        if (!warned.equals(record)) {
-            at.save(warned);
-        }
+        returning.warnings().forEach(this::warn);
         List<NewAlias> aliases = new ArrayList<>(returning.aliases());
         for (Place place : places) {
             String restored = place.restored().name();

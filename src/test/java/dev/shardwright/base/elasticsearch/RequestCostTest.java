@@ -84,7 +84,7 @@ class RequestCostTest extends OneDataServerTest {
             new Needed("HttpData.features", "/_ilm/policy", "the names of all policies, before a restore"),
             new Needed("HttpData.pipelines", "/_ingest/pipeline", "which of them need a feature; twice in a recovery"),
             new Needed("HttpDefinitions.definitions", DEFINITIONS, "a Migration needs all that match its indices"),
-            new Needed("HttpLayouts.layout", "/" + NAME, "a Migration copies the mappings of this index"),
+            new Needed("HttpLayouts.layouts?", "/" + NAME, "a Migration copies the mappings of these indices"),
             new Needed("HttpContent.objects", "/_ilm/policy", "several policies, which have no mappings"),
             new Needed("HttpContent.indices", NAMED_METADATA, "the declared mappings are compared"),
             new Needed("HttpContent.indicesWith", NAMED_METADATA, "only for a new alias, or a blocked index"),

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -345,6 +346,65 @@ class ReplaceTest {
 
         assertThat(unfinished).isEmpty();
         interrupted.assertUnchanged("an unfinished block");
+    }
+
+    private static ReplaceWorld withSeries(String... spec) {
+        ReplaceWorld series = new ReplaceWorld(Stream.concat(
+                        Stream.of(REPLACE, "indices: [b]", "rename: {pattern: b, replacement: app-2026.01.07-000009}"),
+                        Stream.of(spec))
+                .toArray(String[]::new));
+        series.cluster
+                .add(new FakeIndex(
+                        "app-2026.01.07-000009",
+                        "app1",
+                        1,
+                        Map.of(
+                                Replacement.POLICY,
+                                "roll",
+                                "index.lifecycle.rollover_alias",
+                                "app",
+                                "index.provided_name",
+                                "<app-{now/d}-000009>")))
+                .aliases
+                .put("app", true);
+        return series;
+    }
+
+    @Test
+    void aSeriesWithDateMathGoesOnWithTheCurrentDate() {
+        ReplaceWorld series = withSeries();
+
+        end(series, "Verified");
+
+        assertThat(series.cluster.indices.get("app-2026.01.07-000009").aliases).isEqualTo(Map.of("app", false));
+        assertThat(series.cluster.indices.get("app-2026.05.01-000010").settings)
+                .containsEntry("index.provided_name", "<app-{now/d}-000010>");
+    }
+
+    @Test
+    void aSeriesThatHasRolledOverMeanwhileIsLeftAlone() {
+        ReplaceWorld series = withSeries();
+        series.onceBefore("reserveNames", () -> series.cluster.rollOverTarget("app"));
+
+        end(series, "Verified");
+
+        assertThat(series.cluster.changes).containsOnlyOnce("rolls over app");
+    }
+
+    @Test
+    void aDryRunNamesWhatTheIndexLoses() {
+        ReplaceWorld series = withSeries("dryRun: true");
+        FakeIndex index = series.cluster.indices.get("app-2026.01.07-000009");
+        index.block(true);
+        index.settings.remove("index.lifecycle.rollover_alias");
+
+        series.endsWith("DryRun");
+
+        assertThat(String.join("\n", series.status().preflight().notes()))
+                .contains(
+                        "index.blocks.write",
+                        "lifecycle policy",
+                        "POST '/app/_rollover/%3Capp-%7Bnow%2Fd%7D-000010%3E'");
     }
 
     @Test

@@ -163,6 +163,16 @@ public interface HttpLifecycle extends LifecycleApi {
                         target);
     }
 
+    @Override
+    default Reply<Outcome<String>> rollOverAs(String alias, String name) {
+        String path = "/" + ExactNameClient.encoded(alias) + "/_rollover/" + ExactNameClient.encoded(name)
+                + "?master_timeout=20s&timeout=20s&wait_for_active_shards=0";
+        return client().askRefusable(
+                        Kind.SLOW,
+                        Request.post(path, "{}", LifecycleJson.RolledOver.class, LifecycleJson.RolledOver::confirmed),
+                        alias);
+    }
+
     /** Amazon's service with Elasticsearch has an older path. Elasticsearch itself has neither, and no such policies. */
     @Override
     default Reply<Outcome<List<IndexPolicy>>> policies(List<String> indices) {

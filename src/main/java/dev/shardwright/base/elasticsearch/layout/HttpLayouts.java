@@ -13,6 +13,7 @@ import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -110,15 +111,44 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
                 name);
     }
 
-    /** The server puts each index at the beginning. */
+    @Override
+    public Reply<Outcome<ObjectNode>> dataStream(String name) {
+        return client.askRefusable(
+                Kind.SLOW,
+                Request.get("/_data_stream" + path(name), LayoutJson.Streams.class, all -> all.only(name)),
+                name);
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putStreamPart(String stream, StreamPart part, ObjectNode body) {
+        String path = "/_data_stream" + path(stream) + "/_" + part.name().toLowerCase(Locale.ROOT) + TIMEOUTS;
+        return client.askRefusable(
+                Kind.SLOW,
+                part == StreamPart.OPTIONS
+                        ? Request.put(path, body)
+                        : Request.put(path, body, LayoutJson.Streams.class, all -> all.applied(stream)),
+                stream);
+    }
+
     @Override
     public Reply<Outcome<Done>> addBackingIndices(String stream, List<String> indices) {
+        return addMembers(stream, indices, object());
+    }
+
+    @Override
+    public Reply<Outcome<Done>> addFailureIndices(String stream, List<String> indices) {
+        return addMembers(stream, indices, object().put("failure_store", true));
+    }
+
+    /** The server puts each index at the beginning. */
+    private Reply<Outcome<Done>> addMembers(String stream, List<String> indices, ObjectNode options) {
         ObjectNode body = object();
         ArrayNode actions = body.putArray("actions");
         indices.reversed().forEach(index -> actions.addObject()
                 .putObject("add_backing_index")
                 .put("data_stream", stream)
-                .put("index", index));
+                .put("index", index)
+                .setAll(options));
         return client.askRefusable(
                 Kind.SLOW,
                 Request.post(

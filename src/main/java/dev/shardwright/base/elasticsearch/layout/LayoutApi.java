@@ -31,6 +31,15 @@ public interface LayoutApi {
     /** Refused if the name is taken, or if no template for data streams matches it. */
     Reply<Outcome<Done>> createDataStream(String name);
 
+    /** A data stream as the server shows it. The fields depend on its version. */
+    Reply<Outcome<ObjectNode>> dataStream(String name);
+
+    /** Changes what one data stream has in place of the values of its template. */
+    Reply<Outcome<Done>> putStreamPart(String stream, StreamPart part, ObjectNode body);
+
+    /** Like {@link #addBackingIndices}, for the failure store. */
+    Reply<Outcome<Done>> addFailureIndices(String stream, List<String> indices);
+
     /**
      * Puts indices before those that a data stream has. They must have no aliases. It can be repeated.
      *

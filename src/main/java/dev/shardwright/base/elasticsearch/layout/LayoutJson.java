@@ -61,6 +61,25 @@ final class LayoutJson {
 
     record Settings(FlatSettings settings) {}
 
+    record Streams(List<ObjectNode> dataStreams) {
+        ObjectNode only(String name) {
+            require(
+                    dataStreams.size() == 1
+                            && dataStreams.getFirst().path("name").asText().equals(name),
+                    "it is not about this data stream");
+            return dataStreams.getFirst();
+        }
+
+        /** The server answers 200 also if it has changed nothing. */
+        Done applied(String name) {
+            require(
+                    only(name).path("applied_to_data_stream").asBoolean(),
+                    "the data stream was not changed: "
+                            + only(name).path("error").asText());
+            return new Done();
+        }
+    }
+
     record Simulated(ObjectNode template) {}
 
     record Changed(boolean acknowledged) {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * A selected index of the source, and what it becomes on the target.
  *
  * @param stream the name on the target of the data stream to which it belongs
- * @param meanwhile spec.indexSettings, flat
+ * @param meanwhile the settings during the first copy, flat
  */
 public record WantedCopy(
         IndexDefinition source,
@@ -38,6 +38,11 @@ public record WantedCopy(
      */
     public static String nameOfMember(String renamed) {
         return "migrated-" + (renamed.startsWith(BACKING) ? renamed.substring(1) : renamed);
+    }
+
+    /** The same for a round after the first copy, in which an index has the settings of the source from its creation. */
+    public WantedCopy afterFirstCopy() {
+        return new WantedCopy(source, translation, target, stream, meanwhile.objectNode());
     }
 
     /** The request that creates the index. A pipeline or a policy would change the copy, so they come after it. */

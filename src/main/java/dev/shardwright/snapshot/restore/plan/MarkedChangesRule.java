@@ -65,7 +65,8 @@ public record MarkedChangesRule(
 
     /** @param place replaces that of the mark, whose writer must not choose an address, or the Secret that is sent there */
     public Accepted accept(RestoreRecord marked, RestoreRecord.SnapshotLocation place) {
-        Optional<Replacement> replacement = marked.replacement().filter(all -> isOwn(all, marked));
+        Optional<Replacement> replacement =
+                marked.replacement().filter(all -> isOwn(all, marked)).map(Replacement::withoutSeries);
         Map<String, String> targets = replacement.map(Replacement::targets).orElseGet(() -> ownTargets(marked));
         Set<String> own = Set.copyOf(targets.values());
         List<String> refused = new ArrayList<>();

@@ -3,6 +3,8 @@ package dev.shardwright.base.elasticsearch.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.OneDataServerTest;
 import dev.shardwright.base.elasticsearch.TestServer;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
@@ -46,6 +48,25 @@ class HttpLayoutsTest extends OneDataServerTest {
 
         answers(Map.of("/", ROOT.formatted("6.8.23"), "/a", index));
         assertThat(acceptedValue(api.layoutApi().layout("a")).types()).contains(List.of("properties"));
+    }
+
+    @Test
+    void aChangeOfADataStreamCountsOnlyIfItWasApplied() {
+        String answer = "{\"data_streams\": [{\"name\": \"a\", \"applied_to_data_stream\": %s, \"error\": \"why\"}]}";
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+
+        server.answers(200, answer.formatted(true));
+        assertThat(acceptedValue(api.layoutApi().putStreamPart("a", StreamPart.SETTINGS, body)))
+                .isNotNull();
+        assertThat(server.sent().getLast()).startsWith("PUT /_data_stream/a/_settings");
+        assertThat(acceptedValue(api.layoutApi().dataStream("a")).path("name").asText())
+                .isEqualTo("a");
+        assertThat(failure(api.layoutApi().dataStream("b")).problem()).isEqualTo(FailureKind.MALFORMED);
+
+        server.answers(200, answer.formatted(false));
+        assertThat(failure(api.layoutApi().putStreamPart("a", StreamPart.MAPPINGS, body))
+                        .message())
+                .contains("why");
     }
 
     @Test

@@ -1,7 +1,10 @@
 package dev.shardwright.snapshot.restore.plan.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.layout.DatedSeries;
+import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Digest;
@@ -41,10 +44,20 @@ public record Replacement(String id, Map<String, Existing> indices, Boolean conc
         this(id, indices, true);
     }
 
-    /** An index as it was before the restore. */
-    public record Existing(String name, String uuid, boolean hidden) {
-        public static Existing of(IndexDetails index) {
-            return new Existing(index.name(), index.uuid(), index.hidden());
+    /**
+     * An index as it was before the restore.
+     *
+     * @param series null unless it is the write index of a series with date math
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Existing(String name, String uuid, boolean hidden, DatedSeries series) {
+        /** @param aliases those of the cluster */
+        public static Existing of(IndexDetails index, List<AliasInfo> aliases) {
+            return new Existing(
+                    index.name(),
+                    index.uuid(),
+                    index.hidden(),
+                    DatedSeries.of(OriginalIndex.of(index, aliases)).orElse(null));
         }
     }
 
@@ -84,6 +97,13 @@ public record Replacement(String id, Map<String, Existing> indices, Boolean conc
 
     private String name(CopyName kind, String digest) {
         return concealed == null ? kind.earlierPrefix() + digest + "-$1" : kind.of(digest, "$1");
+    }
+
+    /** For a record from a mark, whose writer must not choose the index that takes the next writes. */
+    public Replacement withoutSeries() {
+        Map<String, Existing> plain = new TreeMap<>(indices);
+        plain.replaceAll((source, index) -> new Existing(index.name(), index.uuid(), index.hidden(), null));
+        return new Replacement(id, plain, concealed);
     }
 
     public List<String> names() {

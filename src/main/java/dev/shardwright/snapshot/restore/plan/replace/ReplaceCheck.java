@@ -4,6 +4,8 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
+import dev.shardwright.base.elasticsearch.layout.RecreatedState;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
@@ -66,7 +68,7 @@ public record ReplaceCheck(
 
     public Replacement replacement(String id) {
         Map<String, Existing> indices = new TreeMap<>();
-        existing.forEach((source, index) -> indices.put(source, Existing.of(index)));
+        existing.forEach((source, index) -> indices.put(source, Existing.of(index, facts.aliases())));
         return new Replacement(id, indices);
     }
 
@@ -211,7 +213,12 @@ public record ReplaceCheck(
 
     /** What the user should know before the start. */
     public List<String> notes() {
-        List<String> notes = new ArrayList<>(warnings());
+        List<String> notes = new ArrayList<>(aliases().warnings());
+        notes.addAll(RecreatedState.beforeReplacement(
+                existing.values().stream()
+                        .map(index -> OriginalIndex.of(index, facts.aliases()))
+                        .toList(),
+                path -> commands.request("POST", path)));
         notes.add(
                 "after the restore, writes to " + ShortList.of(replacement("").names(), 5)
                         + " are refused until the existing documents are copied. That takes seconds, or as long as a new replica if the index has one");
@@ -220,7 +227,12 @@ public record ReplaceCheck(
 
     /** What the indices will not have any more, for the result. */
     public List<String> warnings() {
-        return aliases().warnings();
+        List<String> warnings = new ArrayList<>(aliases().warnings());
+        replacement("").indices().values().stream()
+                .map(Existing::series)
+                .filter(series -> series != null && !series.isAutomatic())
+                .forEach(series -> warnings.add("Note that " + series.advice(commands.request("POST", series.path()))));
+        return warnings;
     }
 
     /** What becomes of the aliases that the indices have in the snapshot. */

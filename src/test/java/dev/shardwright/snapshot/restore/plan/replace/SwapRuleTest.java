@@ -25,7 +25,7 @@ class SwapRuleTest {
     private final FakeIndex existing = blocked("orders");
     private final FakeIndex copy = blocked("copy");
     private final FakeIndex restored = blocked("restored");
-    private final Existing recorded = Existing.of(existing.details());
+    private final Existing recorded = Existing.of(existing.details(), List.of());
     private final RestoredIndex verified = new RestoredIndex(Identity.of(restored.details()), Map.of());
 
     private static FakeIndex blocked(String name) {
