@@ -3,6 +3,7 @@ package dev.shardwright.lifecycle;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.LifecycleReason;
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.LinkState;
@@ -13,6 +14,7 @@ import dev.shardwright.base.kubernetes.status.EventWriter;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.lifecycle.plan.SnapshotLookup;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.schedule.plan.NewestSnapshot;
 import dev.shardwright.snapshot.verification.CountsFile;
 import java.util.Map;
@@ -74,5 +76,19 @@ final class LifecycleReferences implements WorkflowReconciler.RelatedObjects {
                 LifecycleReason.IndexDeleted,
                 "deleted index " + index.index() + documents + snapshot + unread,
                 uuid);
+    }
+
+    /** A Restore that has begun to bring this index back, and may not have held its age yet; empty if there is none. */
+    Optional<String> restoring(IndexLifecycle lifecycle, String index) {
+        return kubernetes.allLive(Restore.class, lifecycle.getMetadata().getNamespace(), Map.of()).stream()
+                .filter(restore -> !restore.hasFinished()
+                        && restore.getStatus() != null
+                        && restore.getStatus().record() != null)
+                .filter(restore -> RestoreRecord.of(restore.getStatus())
+                        .filter(record -> record.place().sharesClusterWith(lifecycle.getSpec())
+                                && record.targets().containsValue(index))
+                        .isPresent())
+                .map(restore -> restore.getMetadata().getName())
+                .findFirst();
     }
 }

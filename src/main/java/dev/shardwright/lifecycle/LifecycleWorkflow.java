@@ -346,6 +346,11 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
     /** Everything that could prevent the deletion is checked again immediately before it. */
     private void delete(LifecycleStep step, LifecyclePlan plan, ParsedSpec parsed) {
         IndexDetails index = step.index();
+        Optional<String> restore = references.restoring(run.resource(), index.name());
+        if (restore.isPresent()) {
+            failed(step, LifecycleReason.Restored, "Restore " + restore.get() + " is bringing it back", RETRY);
+            return;
+        }
         if (step.requiredSnapshot().isPresent()) {
             run.write(report().starting(plan, started(step, COMPARE)));
         }

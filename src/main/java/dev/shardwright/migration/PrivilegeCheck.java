@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi;
+import dev.shardwright.base.elasticsearch.inventory.InventoryApi.Grant;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
@@ -34,10 +35,13 @@ record PrivilegeCheck(MigrationSpec spec, MigrationClusters clusters, MigrationF
     }
 
     private void requireWholeDocuments(List<String> indices) {
-        List<String> limited = clusters.source()
-                .attempt(api -> api.inventoryApi().grants())
-                .map(grants -> PartialViewRule.limited(indices, grants))
-                .orElse(List.of());
+        if (!(clusters.source().ask(api -> api.inventoryApi().grants())
+                instanceof Outcome.Accepted<List<Grant>>(var grants))) {
+            findings.remark("the source does not say whether its login sees all documents and fields, as it does not"
+                    + " for an API key with its own privileges. The copy lacks what a query or field_security hides");
+            return;
+        }
+        List<String> limited = PartialViewRule.limited(indices, grants);
         if (!limited.isEmpty()) {
             findings.obstacle(
                     ConnectionReason.Unauthorized,

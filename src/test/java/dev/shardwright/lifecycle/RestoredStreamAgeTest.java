@@ -2,13 +2,18 @@ package dev.shardwright.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -209,5 +214,34 @@ class RestoredStreamAgeTest {
 
         assertThat(world.cluster.indices.containsKey("app-2020.05.01")).isEqualTo(isKept);
         assertThat(world.status().kept()).hasSize(isKept ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "es, app-2020.05.01, , true",
+        "es, other, , false",
+        "copy, app-2020.05.01, , false",
+        "es, app-2020.05.01, x, false"
+    })
+    void anIndexThatARestoreIsBringingBackIsKept(String cluster, String index, String finishedAt, boolean isKept) {
+        world.add("app-2020.05.01", 1);
+        RestoreRecord record = new RestoreRecord(
+                new RestoreRecord.SnapshotLocation(new ClusterRef(cluster), null, "r", "s"),
+                List.of(index),
+                Map.of(index, index),
+                Map.of(),
+                List.of(),
+                null,
+                null);
+        Restore restore = Serialization.unmarshal("metadata: {name: back, namespace: ns}\nspec: {}", Restore.class);
+        restore.setStatus(RestoreStatus.none().toBuilder()
+                .record(record.text())
+                .finishedAt(finishedAt)
+                .build());
+        world.kubernetes.show(Restore.class, () -> Stream.of(restore));
+
+        world.runFor(HOURS);
+
+        assertThat(world.cluster.indices.containsKey("app-2020.05.01")).isEqualTo(isKept);
     }
 }

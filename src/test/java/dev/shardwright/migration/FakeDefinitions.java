@@ -53,6 +53,7 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
     /** The actions that the user may not run; empty if the server does not say this. */
     Optional<Set<String>> deniedActions = Optional.of(Set.of());
 
+    /** Empty for an API key with its own privileges. */
     List<Grant> grants = List.of(new Grant(List.of("*"), List.of("all"), false, false));
 
     FakeDefinitions() {
@@ -187,6 +188,11 @@ public final class FakeDefinitions implements DefinitionApi, InventoryApi {
 
     @Override
     public Reply<Outcome<List<Grant>>> grants() {
-        return accepted(grants);
+        return grants.isEmpty()
+                ? refused(
+                        400,
+                        "illegal_argument_exception",
+                        "Cannot retrieve privileges for API keys with assigned role descriptors")
+                : accepted(grants);
     }
 }

@@ -225,6 +225,10 @@ class MigrationPreflightTest {
         world.sourceDefinitions.grants = List.of(new InventoryApi.Grant(List.of("*"), List.of("all"), false, true));
         assertThat(world.run(5).result())
                 .contains("Unauthorized", "sees only some documents or fields of logs, orders");
+
+        world.sourceDefinitions.grants = List.of();
+        assertThat(world.run(60).result()).startsWith("True Verified");
+        assertThat(world.status().checks().remarks()).anyMatch(text -> text.contains("query or field_security"));
     }
 
     @Test

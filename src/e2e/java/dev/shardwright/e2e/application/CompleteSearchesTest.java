@@ -12,6 +12,7 @@ import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.PodHttp;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,7 +65,7 @@ class CompleteSearchesTest {
         Elastic elastic = cluster.elastic();
         Set<String> answers = new TreeSet<>();
         Waiting.until(change, EVERY_NODE, cluster::progress, () -> {
-            String answer = search(elastic);
+            String answer = search(cluster, elastic);
             answers.add(answer);
             return answer.equals("5 hits") && hasHappened.getAsBoolean() && cluster.isSettled();
         });
@@ -82,7 +83,11 @@ class CompleteSearchesTest {
         elastic.send("POST", "/" + index + "/_refresh", null);
     }
 
-    private static String search(Elastic elastic) {
+    /** Asks the node only while it is in the Service. Before it has read its cluster state, a pattern matches nothing. */
+    private static String search(Cluster cluster, Elastic elastic) {
+        if (cluster.pod(HOT).filter(Readiness::isPodReady).isEmpty()) {
+            return "failed";
+        }
         try {
             return elastic.get(HOT, "/logs-*/_search").at("/hits/total/value").asInt() + " hits";
         } catch (PodHttp.Unreachable e) {

@@ -242,7 +242,11 @@ public final class MigrationStatusFactory {
                 : ". The source no longer has these indices, which stay on the target without "
                         + (copiesDocuments() ? "lifecycle policies and without " : "") + "aliases: "
                         + ShortList.of(before.removedOnSource())
-                        + ". They are hidden from patterns, and can be incomplete: delete those that you do not need";
+                        + ". They are hidden from patterns, and can be incomplete: delete those that you do not need"
+                        + (before.removedOnSource().stream().anyMatch(name -> name.startsWith(".ds-"))
+                                ? ". If the source has deleted their whole data stream, patterns find that until you"
+                                        + " send DELETE /_data_stream/<name> to the target"
+                                : "");
     }
 
     /** The Migration has failed, and its changes are being set back, if there are any. */

@@ -178,7 +178,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         }
         features.start();
         List<String> overridden = new ClusterSettingOverrides(cluster()).override(tuning.changedRate(), at.isCopy());
-        if (isIsolated || (at.isCopy() && !at.spec().featureStates().contains("security"))) {
+        if (isIsolated || (at.isCopy() && !at.references().includesSecurity(at.restore()))) {
             overridden.addAll(new ClusterSettingOverrides(cluster()).removeAddresses());
         }
         marks.keySet().stream()

@@ -186,4 +186,12 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
                 .map(IndexLifecycleSpec::indices)
                 .toList();
     }
+
+    /** Whether the recovery of a copy may bring what has credentials or addresses of production. */
+    boolean includesSecurity(Restore restore) {
+        return recovery(restore)
+                .from()
+                .filter(from -> Boolean.TRUE.equals(from.includeSecurity()))
+                .isPresent();
+    }
 }

@@ -87,6 +87,7 @@ class PreflightTest {
                 new Case(
                         "allocation.enable is not all",
                         world -> world.nodes.settings.put("cluster.routing.allocation.enable", "none")),
+                new Case("has archived settings", world -> world.nodes.settings.put("archived.a", "1")),
                 new Case(
                         "moves shards away",
                         world -> world.nodes.settings.put("cluster.routing.allocation.exclude._name", "elastic*-1")),

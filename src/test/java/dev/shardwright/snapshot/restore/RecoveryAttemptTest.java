@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.Json;
@@ -15,6 +17,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.recovery.RecoveryPause;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreFromBucketTest;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -324,10 +327,12 @@ class RecoveryAttemptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, '[]', false", "true, '[security]', true", "false, '[]', true"})
-    void aCopyWithoutSecurityGetsNoAddressOfAnotherSystem(boolean readOnly, String features, boolean keeps) {
-        world = world("featureStates: " + features);
-        world.store(".security-7", 1).system = true;
+    @CsvSource({"true, null, false", "true, false, false", "true, true, true", "false, null, true", "false, false, true"
+    })
+    void aCopyWithoutSecurityGetsNoAddressOfAnotherSystem(boolean readOnly, String includeSecurity, boolean keeps) {
+        Optional<RestoreFrom> from = Optional.of(Serialization.unmarshal(
+                "repositoryRef: {name: r}\nincludeSecurity: " + includeSecurity, RestoreFrom.class));
+        world.kubernetes.recovery = new RecoveryState(from, true, false, from, 0, false);
         SnapshotRepository repository = world.repository.orElseThrow();
         repository.setSpec(Json.convert(
                 ((ObjectNode) Json.tree(repository.getSpec())).put("readOnly", readOnly),

@@ -64,9 +64,15 @@ public final class Leftovers {
     static Optional<TakeoverStep> requireCompleteSearches(TakeoverState state) {
         return state.facts()
                 .filter(facts -> !facts.settings().containsKey(PartialResults.SEARCH))
+                .filter(facts -> state.to() == Side.NEW || !hasArchivedSettings(facts))
                 .map(facts -> new TakeoverStep.SetSettings(
                         "Turn partial search results off until all nodes have moved",
                         Map.of(PartialResults.SEARCH, "false", SEARCH_MARK, PartialResults.SEARCH)));
+    }
+
+    /** Elasticsearch then refuses each change of a setting. That must not stop the way back. */
+    public static boolean hasArchivedSettings(ClusterFacts facts) {
+        return facts.settings().keySet().stream().anyMatch(key -> key.startsWith("archived."));
     }
 
     static Optional<TakeoverStep> allowPartialResults(TakeoverState state) {

@@ -128,6 +128,11 @@ final class ClusterChecks {
                         + "DELETE _cluster/voting_config_exclusions?wait_for_removal=false.");
             }
         }
+        if (Leftovers.hasArchivedSettings(cluster)) {
+            findings.obstacle("The cluster has archived settings, so it refuses the settings of the takeover. They have"
+                    + " no effect. Remove them: PUT _cluster/settings {\"persistent\":{\"archived.*\":null},"
+                    + "\"transient\":{\"archived.*\":null}}");
+        }
         if (!cluster.settings().getOrDefault(Leftovers.ALLOCATION, "all").equals("all")) {
             findings.obstacle(Leftovers.ALLOCATION + " is not all" + advice + "PUT _cluster/settings.");
         }

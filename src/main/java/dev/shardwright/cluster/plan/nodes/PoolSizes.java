@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan.nodes;
 
-import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePool;
@@ -96,12 +95,7 @@ public final class PoolSizes {
 
     /** A cluster is hibernated only if it can be adopted again: it has formed, and its UUID is on the claims. */
     public static boolean isHibernating(PlanContext s) {
-        return s.cluster().getSpec().hibernate()
-                && s.bootstrap().isOver()
-                && SnapshotRules.hibernation(s).isEmpty()
-                && s.problems().stream()
-                        .noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost
-                                || p.reason() == ConditionReason.NodeSuspended);
+        return SnapshotRules.mayHibernate(s) && SnapshotRules.hibernation(s).isEmpty();
     }
 
     /** How many of the last nodes of a pool may be removed. */

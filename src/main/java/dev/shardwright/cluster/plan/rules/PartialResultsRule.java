@@ -28,7 +28,10 @@ public final class PartialResultsRule {
 
     /** Why the nodes keep running for now. After a hibernation, some nodes answer before the others have started. */
     static Optional<String> beforeHibernation(PlanContext s) {
-        if (s.facts().isEmpty() || !acceptsSettings(s) || toTurnOff(s).isEmpty()) {
+        if (!SnapshotRules.isAboutToHibernate(s)
+                || s.facts().isEmpty()
+                || !acceptsSettings(s)
+                || toTurnOff(s).isEmpty()) {
             return Optional.empty();
         }
         PartialResults actual = s.details().settings().partialResults();

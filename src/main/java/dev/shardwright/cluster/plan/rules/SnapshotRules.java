@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.rules;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
@@ -96,6 +97,20 @@ public final class SnapshotRules {
                         ? Optional.empty()
                         : Optional.of("spec.hibernate is true: the operator checks whether a snapshot runs"))
                 .or(() -> PartialResultsRule.beforeHibernation(s));
+    }
+
+    /** Whether a hibernation is requested, and waits at most for a snapshot or for a setting. */
+    public static boolean mayHibernate(PlanContext s) {
+        return s.cluster().getSpec().hibernate()
+                && s.bootstrap().isOver()
+                && s.problems().stream()
+                        .noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost
+                                || p.reason() == ConditionReason.NodeSuspended);
+    }
+
+    /** Whether the nodes stop as soon as partial search results are off. */
+    public static boolean isAboutToHibernate(PlanContext s) {
+        return mayHibernate(s) && (isIgnored(s) || awaited(s).findAny().isEmpty());
     }
 
     /** The elected master writes the result. With fewer than three master nodes, the stop of any of them can end its term. */

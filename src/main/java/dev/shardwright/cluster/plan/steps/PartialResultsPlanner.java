@@ -17,6 +17,7 @@ import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.PartialResultsRule;
+import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +83,7 @@ public final class PartialResultsPlanner {
     }
 
     private static boolean isNeeded(PlanContext s, List<NodePlan> plans) {
-        return s.cluster().getSpec().hibernate()
+        return SnapshotRules.isAboutToHibernate(s)
                 || plans.stream().anyMatch(plan -> stops(plan, s))
                 || (hasSettings(s.seen())
                         && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));

@@ -192,6 +192,11 @@ class PartialResultsPlannerTest {
         assertThat(after.steps()).isEmpty();
         assertThat(after.plan().pools()).allMatch(pool -> pool.replicas() == 0);
 
+        assertThat(usual().with("hibernate: true")
+                        .answers(a -> a.snapshotOn(NODE))
+                        .steps())
+                .as("a snapshot holds it")
+                .isEmpty();
         assertThat(turnedOff().with("hibernate: true").steps())
                 .as("transient ones would be lost")
                 .containsExactly(ON);
