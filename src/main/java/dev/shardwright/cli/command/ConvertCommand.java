@@ -84,7 +84,7 @@ final class ConvertCommand implements Callable<Integer> {
         }
         ManifestFiles files = new ManifestFiles(names, terminal.in());
         try {
-            return Converter.convert(files.documents());
+            return Converter.convertWithNewNames(files.documents());
         } catch (InvalidManifestException e) {
             throw files.located(e);
         }

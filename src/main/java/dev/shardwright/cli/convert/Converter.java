@@ -51,6 +51,14 @@ public final class Converter {
         return run(documents, Converter::convertAll);
     }
 
+    /** Like {@link #convert}, for a cluster that gets new Services and Secrets. A takeover keeps the old ones. */
+    public static Conversion convertWithNewNames(List<JsonNode> documents) {
+        return run(documents, converter -> {
+            converter.convertAll();
+            OldNameSearch.check(converter.input, converter.oldPods);
+        });
+    }
+
     /**
      * Converts a Kibana for a takeover, which provides its cluster, its keys, its certificate and its Service.
      *

@@ -1,7 +1,6 @@
 package dev.shardwright.cli.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.base.kubernetes.KibanaNames;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.convert.draft.OldPods;
 import dev.shardwright.cli.convert.draft.SelectorRule;
@@ -9,7 +8,6 @@ import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.PodGroup;
 import dev.shardwright.cli.convert.source.ValueList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Warns about the documents that limit access to the old pods or protect their data, where another selector would not help.
@@ -26,7 +24,6 @@ record Protections(OldPods pods, List<PodGroup> all) {
         switch (kind) {
             case "NetworkPolicy" -> networkPolicy(spec);
             case "PodDisruptionBudget" -> budget(spec);
-            case "Ingress", "HTTPRoute", "Route", "VirtualService", "IngressRoute", "CronJob" -> oldService(spec);
             default -> {}
         }
     }
@@ -86,22 +83,6 @@ record Protections(OldPods pods, List<PodGroup> all) {
         } else if (allowsNone) {
             field.warn("it allows no eviction of the old pods. The operator's budgets allow one while the cluster is"
                     + " healthy. Prevent drains of these hosts in another way");
-        }
-    }
-
-    /**
-     * Warns about a document that names a Service of the old pods. It can have their only login or their only backup.
-     */
-    private void oldService(Field spec) {
-        String text = spec.peek().toString();
-        for (String service : pods.services()) {
-            String place = spec.source().kind().equals("CronJob") ? "[\"/@ =]" : "\"(name|serviceName|host)\":\"";
-            if (Pattern.compile(place + Pattern.quote(service) + "[\".:/]")
-                    .matcher(text)
-                    .find()) {
-                spec.warn("it names the old Service " + service + ", so it does not reach the new pods. Change it to "
-                        + (pods.isKibana() ? KibanaNames.service(pods.name()) : Names.httpService(pods.name())));
-            }
         }
     }
 }

@@ -133,9 +133,13 @@ public final class Input {
     }
 
     public List<SourceObject> leftOut() {
+        return leftOutDocuments().stream().map(Field::source).toList();
+    }
+
+    /** The documents that are neither converted nor read for one that is. */
+    public List<Field> leftOutDocuments() {
         return documents.stream()
                 .filter(document -> !converted.contains(document) && !read.contains(document))
-                .map(Field::source)
                 .toList();
     }
 }
