@@ -192,6 +192,12 @@ rules:
       - {field: indices.NAME, is: [added], if: *hasAlias}
       - {field: indices.NAME, is: [added], if: "edit.value.aliases.exists(a, edit.value.aliases[a].is_write_index)"}
       - {field: indices.NAME.aliases.NAME, is: [added], if: "oldSelf.indices.exists(i, edit.key in oldSelf.indices[i].aliases)"}
+  - notJudged: "an index that exists cannot get this change, so it needs a new one: docs/cluster-content.md#reindex-into-a-new-index"
+    edits:
+      - {field: indices.NAME.mappings.properties.*.type, if: type(edit.old) == string && type(edit.value) == string}
+      - {field: indices.NAME.mappings.properties.*.(analyzer|normalizer), if: type(edit.value) == string}
+      - {field: "indices.NAME.settings.(index.)?number_of_shards", if: string(edit.old) != string(edit.value)}
+      - {field: "indices.NAME.settings.(index.)?analysis(.*)?", unless: edit.value == null}
   - notJudged: it can decide when indices are deleted
     edits:
       - {field: lifecyclePolicies.NAME, is: [added], if: edit.text.contains('"delete"')}
