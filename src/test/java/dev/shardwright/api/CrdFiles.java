@@ -17,6 +17,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.base.kubernetes.references.NameReferences;
 import dev.shardwright.base.kubernetes.status.DeploymentHealth;
 import dev.shardwright.cli.preview.schema.Kinds;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
@@ -81,6 +82,7 @@ final class CrdFiles {
         files.putAll(KindPages.files(crds));
         files.putAll(ReasonLists.files());
         files.put(ReportedSpecs.FILE, HEADER + ReportedSpecs.of(specs()));
+        files.put(NameReferences.FILE, HEADER + NameReferences.yaml());
         files.put(PluginAdvice.FILE, PluginAdvice.table());
         files.put(
                 ArgoCdConfig.FILE,
