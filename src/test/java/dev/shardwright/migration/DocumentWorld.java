@@ -172,8 +172,8 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
             if (!role.contains('"' + index.target() + '"')) {
                 return CopyReport.State.Waiting;
             }
-            if (index.revision() != null
-                    && !index.revision().equals(sourceLayouts.layoutOf(from).revision())) {
+            if (!index.keepsMappings()
+                    && !sourceLayouts.layoutOf(from).revision().equals(index.revision())) {
                 LayoutRequest request = requests.computeIfAbsent(from.name, LayoutRequest::of);
                 if (!targetLayouts.documents.containsKey(control.uuid + request.id())) {
                     return CopyReport.State.Working;

@@ -192,6 +192,59 @@ class DocumentMigrationTest {
         assertThat(to.get("/shrunk/_settings").findValue("refresh_interval")).isNull();
     }
 
+    @Test
+    @DisplayName("documents: an analyzer and a field that are added during the first copy, behind a search pipeline")
+    void fieldThatIsAddedDuringTheCopy() {
+        SourceServer source = source("opensearch-3");
+        Elastic from = source.api();
+        Elastic to = target.awaitGreen().elastic();
+        from.send("PUT", "/_search/pipeline/public", """
+                {"request_processors": [{"filter_query": {"query": {"term": {"visibility": "public"}}}}]}""");
+        from.send("PUT", "/goods", """
+                {"settings": {"number_of_replicas": 0, "search.default_pipeline": "public"},
+                 "mappings": {"dynamic": false, "properties": {"visibility": {"type": "keyword"}}}}""");
+        from.index("goods", 100, id -> "{\"visibility\":\"" + (id % 2 == 0 ? "public" : "private") + "\"}");
+        String spec = spec(external(source), "goods") + "definitions: {skip: ['*']}\ncutover: {move: %s}\n";
+        resources.apply("Migration", "goods", spec.formatted("Wait"));
+        await("goods", "the copy", () -> !to.get("/goods*").isEmpty());
+        String uuid = to.get("/goods/_settings").findValue("uuid").asText();
+
+        from.send("POST", "/goods/_close", null);
+        from.send("PUT", "/goods/_settings", "{\"analysis.analyzer.whole.tokenizer\":\"keyword\"}");
+        from.send("POST", "/goods/_open?wait_for_active_shards=1", null);
+        from.send("PUT", "/goods/_mapping", "{\"properties\":{\"sku\":{\"type\":\"text\",\"analyzer\":\"whole\"}}}");
+        from.send("POST", "/goods/_bulk", "{\"index\":{}}\n{\"sku\":\"A-1\"}\n".repeat(50));
+        awaitReason("goods", "Copied", "Verified");
+        resources.apply("Migration", "goods", spec.formatted("Proceed"));
+        awaitReason("goods", "Succeeded", "Switched");
+
+        assertThat(to.count("goods")).isEqualTo(150);
+        assertThat(to.send("POST", "/goods/_count", "{\"query\":{\"term\":{\"sku\":\"A-1\"}}}")
+                        .path("count")
+                        .asInt())
+                .isEqualTo(50);
+        assertThat(to.get("/goods/_settings").findValue("uuid").asText()).isEqualTo(uuid);
+    }
+
+    @Test
+    @DisplayName("documents: one that is too large for the heap of the target is named until it is deleted")
+    void documentThatIsTooLargeForTheTarget() {
+        SourceServer source = source("opensearch-3");
+        Elastic from = source.api();
+        Elastic to = target.awaitGreen().elastic();
+        from.send("PUT", "/files", "{\"settings\":{\"number_of_replicas\":0},\"mappings\":{\"dynamic\":false}}");
+        from.index("files", 50);
+        from.send("PUT", "/files/_doc/manual", "{\"content\":\"" + "x".repeat(20 << 20) + "\"}");
+
+        resources.apply("Migration", "files", spec(external(source), "files"));
+
+        resources.await(Migration.class, "files", "Succeeded", "Unknown", "CannotCopy", SOON);
+        assertThat(status("files").waitingFor()).contains("document \"manual\", which has 20 MiB", "Raise the heap");
+        from.send("DELETE", "/files/_doc/manual", null);
+        resources.await(Migration.class, "files", "Succeeded", "True", "Verified", SOON);
+        assertThat(to.count("files")).isEqualTo(50);
+    }
+
     /** The rate makes the copy last for some seconds, so that a pod is killed in the middle of it. */
     private static void migrate(String name, Era era, Elastic from, String source, int pods) {
         Shop shop = new Shop(name, era, from).install();

@@ -258,7 +258,8 @@ public final class DocumentCopy {
                 copy.translation().tracksChanges(),
                 copy.target(),
                 entry.targetUuid(),
-                entry.own() ? copy.source().revision() : null,
+                !entry.own(),
+                copy.source().revision(),
                 ledger.historiesOf(entry));
     }
 

@@ -41,8 +41,9 @@ public record CopyOrder(int number, Task task, Long maxBytesPerSec, List<IndexCo
      * either side starts anew.
      *
      * @param tracksChanges whether the source finds changed documents by their sequence numbers
+     * @param keepsMappings whether the copy has its own mappings and settings, and gets none of the source
      * @param revision that of the source's mappings and settings which the copy has. If the source has another one, a pod
-     *     makes a {@link LayoutRequest}. Null if the copy keeps its own
+     *     makes a {@link LayoutRequest}. Null if it is not known
      * @param histories those to which the progress belongs
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -53,6 +54,7 @@ public record CopyOrder(int number, Task task, Long maxBytesPerSec, List<IndexCo
             boolean tracksChanges,
             String target,
             String targetUuid,
+            boolean keepsMappings,
             String revision,
             Histories histories) {
         public IndexCopy {
@@ -62,7 +64,7 @@ public record CopyOrder(int number, Task task, Long maxBytesPerSec, List<IndexCo
         /** A copy that keeps its own mappings, and whose histories are not checked. */
         public IndexCopy(
                 String source, String sourceUuid, int shards, boolean tracksChanges, String target, String targetUuid) {
-            this(source, sourceUuid, shards, tracksChanges, target, targetUuid, null, Histories.UNKNOWN);
+            this(source, sourceUuid, shards, tracksChanges, target, targetUuid, true, null, Histories.UNKNOWN);
         }
     }
 }

@@ -53,7 +53,7 @@ final class IndexPair {
                 index.histories().target(),
                 0,
                 context.pauses());
-        gate = new LayoutGate(context, source, index.revision());
+        gate = new LayoutGate(context, source, index);
         sync = new DocumentSync(source, target, gate, new PageSize(context.workers(), context.rate()), context.tally());
         prefix = prefixOf(index);
         pod = context.share().pod();

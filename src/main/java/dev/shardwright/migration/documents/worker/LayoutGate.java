@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.worker;
 
+import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.LayoutRequest;
 import java.time.Duration;
 
@@ -9,18 +10,19 @@ final class LayoutGate {
 
     private final CopyContext context;
     private final IndexSide source;
+    private final boolean keepsMappings;
     private volatile String revision;
 
-    /** @param revision that of the source which the copy has; null if the copy keeps its own mappings */
-    LayoutGate(CopyContext context, IndexSide source, String revision) {
+    LayoutGate(CopyContext context, IndexSide source, IndexCopy index) {
         this.context = context;
         this.source = source;
-        this.revision = revision;
+        this.keepsMappings = index.keepsMappings();
+        this.revision = index.revision();
     }
 
     /** Afterwards, each document that the source had before this call may be written. */
     void pass() {
-        if (revision == null) {
+        if (keepsMappings) {
             return;
         }
         String now = source.ask(api -> api.revision(source.name()));

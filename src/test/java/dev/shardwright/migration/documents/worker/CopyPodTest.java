@@ -13,6 +13,8 @@ import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
 import dev.shardwright.base.elasticsearch.documents.SourceBytes;
 import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.documents.WriteResult.Effect;
+import dev.shardwright.base.kubernetes.Json;
+import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
@@ -295,7 +297,7 @@ class CopyPodTest {
             // These are the first request of an attempt, and the last one before the refusal.
             if (request.equals("uuid")) {
                 job.source.put(FROM, key("d0"), "{\"attempt\":" + attempts.incrementAndGet() + "}");
-            } else if (request.equals("read")) {
+            } else if (request.equals("read") && attempts.get() <= 3) {
                 job.awaitRequests(10);
                 states.add(job.reports().getFirst().state());
             }
@@ -422,6 +424,24 @@ class CopyPodTest {
         job.order(task).done();
 
         assertThat(inTime).containsOnly(true);
+    }
+
+    @Test
+    void anOrderWithoutRevisionAndHistoriesContinuesTheCopyAndAsksForTheMappings() {
+        start(1, 1, 1, 1000);
+        job.order(Task.Compare).done();
+        job.source.documentsRead.set(0);
+        job.source.mappings.incrementAndGet();
+        job.source.put(FROM, key("new"), "{}");
+        String stored = """
+                {"source": "orders", "sourceUuid": "%s", "shards": 1, "tracksChanges": true, "target": "copy", "targetUuid": "%s"}""".formatted(job.source.uuidOf(FROM), job.target.uuidOf(TO));
+
+        job.order(Task.Finish, List.of(Json.read(stored, IndexCopy.class).orElseThrow()))
+                .done()
+                .assertEqual();
+
+        assertThat(job.target.mappings).hasValue(1);
+        assertThat(job.source.documentsRead).hasValue(2);
     }
 
     @Test

@@ -79,6 +79,7 @@ final class FakeJob implements AutoCloseable {
                         tracksChanges,
                         TO,
                         target.uuidOf(TO),
+                        false,
                         takeMappings(),
                         histories.computeIfAbsent(target.uuidOf(TO), first -> now))));
     }
