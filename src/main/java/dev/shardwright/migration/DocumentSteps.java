@@ -241,7 +241,7 @@ final class DocumentSteps {
                 nextRound(last / 2 + 1);
                 return false;
             }
-            if (!order(work, task)) {
+            if (!endOrder(last, task) || !order(work, task)) {
                 return false;
             }
         }
@@ -252,6 +252,15 @@ final class DocumentSteps {
             copy.orderRest(rest);
         }
         return await(rest, task);
+    }
+
+    /** A pod that is still at an earlier order could write its documents into a copy that the next one creates again. */
+    private boolean endOrder(int last, Task task) {
+        boolean isWork = last % 2 == 1;
+        if (isWork) {
+            context.documents().orderRest(last + 1);
+        }
+        return last == 0 || await(isWork ? last + 1 : last, task);
     }
 
     /** False if the source must accept writes again, because the order needs a person or much time. */

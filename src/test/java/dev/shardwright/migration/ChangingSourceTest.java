@@ -158,6 +158,21 @@ class ChangingSourceTest {
     }
 
     @Test
+    void podsRestBeforeACopyIsCreatedAgain() {
+        List<String> steps = new ArrayList<>();
+        world.trouble = order -> {
+            logs.settings.put(FakeIndex.HISTORY, "restored");
+            return Optional.empty();
+        };
+        world.afterOrder = order -> steps.add(order.indices().isEmpty() ? "rest" : "copy");
+        world.operator.before("deleteIndex", () -> steps.add("delete"));
+
+        world.run(60).assertCopied("logs");
+
+        assertThat(steps).containsExactly("rest", "delete", "copy", "rest");
+    }
+
+    @Test
     void restoreAfterTheLastOrderIsNotSwitchedTo() {
         world.run(60);
         FakeIndex first = copy();
