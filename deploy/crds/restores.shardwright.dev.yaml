@@ -166,10 +166,10 @@ spec:
                     \ is overwritten only if indices has its full name, and stays\
                     \ in its data stream. Replace: the indices are restored under\
                     \ temporary names and counted, and then take the place of the\
-                    \ existing ones, whose aliases they get. The existing documents\
-                    \ stay in hidden copies, which status.replaced names. Writes are\
-                    \ refused while a copy and its replica are made. The number of\
-                    \ shards may differ."
+                    \ existing ones. They get the aliases of these, and those of the\
+                    \ snapshot that no index has. The existing documents stay in hidden\
+                    \ copies, which status.replaced names. Writes are refused while\
+                    \ a copy and its replica are made. The number of shards may differ."
                   enum:
                     - Fail
                     - Overwrite

@@ -1,8 +1,11 @@
 package dev.shardwright.e2e.migration;
 
+import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -151,6 +154,39 @@ class MigratedLifecycleTest {
         from.index("dated", 5);
         awaitStep(from, index, "check-rollover-ready");
         return index;
+    }
+
+    @Test
+    @DisplayName("migration: a data stream keeps its failure store, its options and its own mappings")
+    void failureStore() {
+        assumeTrue(
+                ElasticVersion.parse(AVAILABLE.newest()).orElseThrow().atLeast(9, 2),
+                "a data stream has its own mappings from 9.2");
+        from.send("PUT", "/_index_template/audit", """
+                {"index_patterns": ["audit"], "data_stream": {}, "template": {"settings": {"number_of_replicas": 0}}}""");
+        from.send("POST", "/audit/_doc", "{\"@timestamp\": \"2027-01-07T00:00:00Z\"}");
+        from.send("PUT", "/_data_stream/audit/_options", """
+                {"failure_store": {"enabled": true, "lifecycle": {"data_retention": "90d"}}}""");
+        from.send("PUT", "/_data_stream/audit/_mappings", "{\"properties\": {\"sku\": {\"type\": \"keyword\"}}}");
+        String failure = "{\"@timestamp\": \"no date\"}";
+        from.send("POST", "/audit/_doc", failure);
+
+        resources.apply("Migration", "failures", """
+                source: {clusterRef: {name: old}}
+                target: {clusterRef: {name: new}}
+                method: Documents
+                indices: [audit]
+                cutover: {move: Proceed}
+                """);
+        resources.await(Migration.class, "failures", "Succeeded", "True", "Switched", SOON);
+
+        to.send("POST", "/audit/_doc?refresh", failure);
+        to.send("POST", "/audit/_doc?refresh", "{\"@timestamp\": \"2027-01-08T00:00:00Z\", \"sku\": \"A-1\"}");
+        assertThat(to.count("audit")).isEqualTo(2);
+        assertThat(to.count("audit::failures")).isEqualTo(2);
+        assertThat(to.get("/audit/_mapping/field/sku").findValuesAsText("type")).containsExactly("keyword");
+        assertThat(to.get("/_data_stream/audit/_options").findValuesAsText("data_retention"))
+                .containsExactly("90d");
     }
 
     @Test

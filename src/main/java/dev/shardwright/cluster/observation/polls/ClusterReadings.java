@@ -274,7 +274,7 @@ public final class ClusterReadings {
      */
     private Optional<Failure<?>> readDisks(ElasticsearchApi api, Depth depth, Instant asked) {
         ClusterHealth last = health.orElseThrow().value;
-        boolean isAnswered = keptCopies.isDue(last, asked) && disks.skipTurn(asked)
+        boolean isAnswered = (keptCopies.isDue(last, asked) && disks.skipTurn(asked))
                 ? keptCopies.read(api, last, asked)
                 : disks.read(api, view.orElseThrow().value.nodes(), asked);
         if (!isAnswered && depth == Depth.BUDGET) {
