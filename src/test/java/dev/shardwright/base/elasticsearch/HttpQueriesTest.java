@@ -161,11 +161,12 @@ class HttpQueriesTest extends OneServerTest {
     }
 
     @Test
-    void parsesTheSizesOfKeptCopies() {
+    void parsesTheSizesOfIndices() {
         String one = "{\"_shards\":{\"total\":2},\"indices\":{\".a\":{\"total\":{\"store\":{\"size_in_bytes\":7}}}}}";
 
-        assertThat(answer(one, HttpElasticsearch::keptCopies)).containsExactly(Map.entry(".a", 7L));
-        assertThat(answer("{\"_shards\":{\"total\":0}}", HttpElasticsearch::keptCopies))
+        assertThat(answer(one, (HttpElasticsearch api) -> api.indexSizes(List.of(".a"))))
+                .containsExactly(Map.entry(".a", 7L));
+        assertThat(answer("{\"_shards\":{\"total\":0}}", (HttpElasticsearch api) -> api.indexSizes(List.of(".a"))))
                 .isEmpty();
     }
 

@@ -174,7 +174,7 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     }
 
     @Override
-    public Reply<Map<String, Long>> keptCopies() {
+    public Reply<Map<String, Long>> indexSizes(List<String> prefixes) {
         return reply("kept", keptCopies);
     }
 

@@ -283,7 +283,7 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
-    public Reply<Map<String, Long>> keptCopies() {
+    public Reply<Map<String, Long>> indexSizes(List<String> prefixes) {
         return ask(Map::of);
     }
 

@@ -59,8 +59,8 @@ public interface ElasticsearchApi extends StateApi {
     /** Disks of the data nodes. A node that did not answer is missing. */
     Reply<List<NodeDisk>> disks();
 
-    /** The bytes of each copy that a Restore has kept of a replaced index. One without a started shard is missing. */
-    Reply<Map<String, Long>> keptCopies();
+    /** The bytes of each index whose name has one of these beginnings. One without a started shard is missing. */
+    Reply<Map<String, Long>> indexSizes(List<String> prefixes);
 
     /** Shard copies whose size on disk is known. Only {@link #state} has all copies, and says where they move. */
     Reply<List<ShardCopy>> shardSizes();

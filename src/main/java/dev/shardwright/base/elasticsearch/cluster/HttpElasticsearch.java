@@ -18,7 +18,6 @@ import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.network.Connections;
 import dev.shardwright.base.elasticsearch.search.PartialResults;
-import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
@@ -168,9 +167,9 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     }
 
     @Override
-    public Reply<Map<String, Long>> keptCopies() {
+    public Reply<Map<String, Long>> indexSizes(List<String> prefixes) {
         return client.ask(Request.get(
-                CopyName.KEPT.prefixes().collect(Collectors.joining("*,", "/", "*"))
+                prefixes.stream().collect(Collectors.joining("*,", "/", "*"))
                         + "/_stats/store?expand_wildcards=all&forbid_closed_indices=false"
                         + "&filter_path=_shards.total,indices.*.total.store.size_in_bytes",
                 ClusterJson.IndexSizes.class,

@@ -3,9 +3,9 @@ package dev.shardwright.base.elasticsearch.layout;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,14 +25,14 @@ public record DatedSeries(String index, String alias, String next, boolean isAut
     /** Empty unless the index is the write index of such a series. */
     public static Optional<DatedSeries> of(OriginalIndex index) {
         Matcher name = DATED.matcher(index.setting("index.provided_name"));
-        Optional<String> ofPolicy = Optional.of(index.setting(PolicyState.ROLLOVER_ALIAS))
-                .filter(index.aliases()::containsKey)
-                .filter(alias -> index.aliases().get(alias).orElse(true));
-        Optional<String> alias = ofPolicy.or(() -> index.aliases().entrySet().stream()
-                .filter(one -> one.getValue().orElse(false))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .findFirst());
+        String ofPolicy = index.setting(PolicyState.ROLLOVER_ALIAS);
+        boolean writesForPolicy = index.aliases().containsKey(ofPolicy)
+                && index.aliases().get(ofPolicy).orElse(true);
+        Optional<String> alias = writesForPolicy
+                ? Optional.of(ofPolicy)
+                : index.aliases().keySet().stream()
+                        .filter(one -> index.aliases().get(one).orElse(false))
+                        .min(Comparator.naturalOrder());
         if (!name.matches() || alias.isEmpty()) {
             return Optional.empty();
         }
@@ -44,7 +44,7 @@ public record DatedSeries(String index, String alias, String next, boolean isAut
                 index.newName(),
                 alias.get(),
                 String.format(Locale.ROOT, "<%s%s%06d>", added, name.group(1), Integer.parseInt(name.group(2)) + 1),
-                ofPolicy.isPresent()
+                writesForPolicy
                         && index.hasPolicy()
                         && index.aliases().get(alias.get()).isPresent()
                         && index.newName().equals(index.name())));

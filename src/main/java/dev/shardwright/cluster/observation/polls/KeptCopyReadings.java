@@ -2,6 +2,7 @@ package dev.shardwright.cluster.observation.polls;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchApi;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -28,7 +29,8 @@ final class KeptCopyReadings {
     boolean read(ElasticsearchApi api, ClusterHealth health, Instant now) {
         askedAt = now;
         shardsThen = health.activeShards();
-        Optional<Map<String, Long>> answer = api.keptCopies().asOptional();
+        Optional<Map<String, Long>> answer =
+                api.indexSizes(CopyName.KEPT.prefixes().toList()).asOptional();
         if (answer.isPresent()) {
             bytes = answer;
         }
