@@ -75,8 +75,8 @@ class PoliciesRunTest {
             elastic.send(
                     "PUT", "/_cluster/settings", "{\"persistent\": {\"indices.lifecycle.poll_interval\": \"1s\"}}");
         }
-        elastic.send("PUT", "/_template/logs", """
-                {"index_patterns": ["logs-*"], "settings": {"number_of_replicas": 0}}""");
+        elastic.send("PUT", "/_index_template/numbered", """
+                {"index_patterns": ["logs-0*"], "priority": 300, "template": {"settings": {"number_of_replicas": 0}}}""");
         elastic.send("PUT", "/logs-000001", "{\"aliases\": {\"logs\": {\"is_write_index\": true}}}");
 
         resources.apply("ClusterContent", "own", "clusterRef: {name: single}\n" + POLICY.formatted("own"));
