@@ -61,11 +61,15 @@ final class DocumentSteps {
             return;
         }
         DocumentCopy copy = context.documents();
-        awaitReplicas(copy.handOver());
+        long unassigned = awaitReplicas(copy.handOver());
         SourceIndices source = context.source();
         long documents = copy.countOnTarget(source.indices());
         String result =
                 Plural.of(documents, "document is", "documents are") + " on the target, compared by ID and content";
+        if (unassigned > 0) {
+            result += ". " + Plural.of(unassigned, "replica has", "replicas have")
+                    + " no node there: GET _cluster/allocation/explain says why";
+        }
         if (context.spec().cutover() == null) {
             context.target().require(source);
             detachRemoved(source);
@@ -88,9 +92,9 @@ final class DocumentSteps {
 
     /**
      * Gives the copies their replicas, and waits for them. A replica does not show whether a node will take it, so the
-     * wait ends when none has been copied for a moment.
+     * wait ends when none has been copied for a moment. Returns how many have no node.
      */
-    private void awaitReplicas(HandOver handOver) {
+    private long awaitReplicas(HandOver handOver) {
         List<String> indices = handOver.settle();
         Instant start = context.now();
         Instant moved = start;
@@ -104,7 +108,7 @@ final class DocumentSteps {
                             "copying replicas on the target: " + (left.copying() + left.unassigned()) + " left");
                 }
             } else if (left.unassigned() == 0 || context.now().isAfter(moved.plus(REPLICAS_START))) {
-                return;
+                return left.unassigned();
             }
             context.run().sleep(POLL);
         }
@@ -136,7 +140,7 @@ final class DocumentSteps {
                 }
                 throw e;
             }
-            if (!lost.isEmpty() && !lost.isAnyAbsent()) {
+            if (!lost.isEmpty() && !lost.areAllAbsent()) {
                 waitWith(lost);
             }
             isCopied &= lost.isEmpty();
@@ -155,8 +159,8 @@ final class DocumentSteps {
                         SnapshotReason.BlockTooLong, context.report().blockTooLong())
                 : new WaitingException(
                         SnapshotReason.Waiting,
-                        lost.text() + ". To copy an index now, delete it on the target. Otherwise, setting"
-                                + " spec.cutover.move to Proceed deletes and copies it before writes are blocked");
+                        lost.text() + ". To copy now, delete each of these on the target. Otherwise, setting"
+                                + " spec.cutover.move to Proceed deletes and copies them before writes are blocked");
         context.write(context.report().waitingToCopyAgain(lost.text(), wait.reason(), wait.getMessage()));
         throw wait;
     }
@@ -344,7 +348,10 @@ final class DocumentSteps {
         }
         boolean differs = report.state() == CopyReport.State.Differs;
         boolean isAltered = report.state() == CopyReport.State.Altered;
-        if (task == Task.Finish && isAltered) {
+        boolean isFoundAgain = isAltered
+                || (report.state() == CopyReport.State.Refused
+                        && context.documents().untracked().isEmpty());
+        if (task == Task.Finish && isFoundAgain) {
             // The next round finds it again before it blocks writes, and waits for the user.
             context.next(context.report().reopening(SnapshotReason.CannotCopy, problem));
             return;

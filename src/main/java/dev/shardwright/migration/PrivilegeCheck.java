@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi.Grant;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
@@ -31,17 +32,37 @@ record PrivilegeCheck(MigrationSpec spec, MigrationClusters clusters, MigrationF
             tryToRead(both.indices());
         } else if (spec.copiesDocuments()) {
             requireWholeDocuments(both.selection().names());
+            requireFailureStores(both.selection().streams());
+        }
+    }
+
+    /** The privilege read does not cover the failure store of a data stream. */
+    private void requireFailureStores(List<String> selected) {
+        List<String> streams = selected.isEmpty()
+                ? List.of()
+                : clusters.source().ask(DataApi::dataStreams).stream()
+                        .filter(stream -> selected.contains(stream.name())
+                                && !stream.failures().isEmpty())
+                        .map(DataStreamInfo::name)
+                        .toList();
+        if (!streams.isEmpty()) {
+            PrivilegeRule rule = PrivilegeRule.ofFailureStores();
+            clusters.source()
+                    .attempt(api -> api.inventoryApi().denied(rule.ofCluster(), streams, rule.indexActions()))
+                    .ifPresent(denied -> rule.check(denied, findings));
         }
     }
 
     private void requireWholeDocuments(List<String> indices) {
-        if (!(clusters.source().ask(api -> api.inventoryApi().grants())
-                instanceof Outcome.Accepted<List<Grant>>(var grants))) {
+        // For an API key with its own privileges, 7.17 fails with 500.
+        Optional<List<Grant>> grants =
+                clusters.source().attempt(api -> api.inventoryApi().grants());
+        if (grants.isEmpty()) {
             findings.remark("the source does not say whether its login sees all documents and fields, as it does not"
                     + " for an API key with its own privileges. The copy lacks what a query or field_security hides");
             return;
         }
-        List<String> limited = PartialViewRule.limited(indices, grants);
+        List<String> limited = PartialViewRule.limited(indices, grants.get());
         if (!limited.isEmpty()) {
             findings.obstacle(
                     ConnectionReason.Unauthorized,

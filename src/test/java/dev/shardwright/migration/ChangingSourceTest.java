@@ -135,7 +135,7 @@ class ChangingSourceTest {
     void copyThatTheUserDeletesIsMadeAgainBeforeTheCutover() {
         world.run(60);
         world.add("logs").write("4", "x");
-        assertThat(world.run(90).result()).contains("delete it on the target");
+        assertThat(world.run(90).result()).contains("delete each of these on the target");
 
         world.target.indices.remove("logs");
 
@@ -185,6 +185,32 @@ class ChangingSourceTest {
         assertSwitches();
 
         assertThat(copy()).isNotSameAs(first);
+    }
+
+    @Test
+    void deletingOneLostCopyKeepsTheOthers() {
+        world.run(60);
+        FakeIndex orders = world.target.indices.get("orders");
+        world.add("logs");
+        world.add("orders");
+        world.run(90);
+
+        world.target.indices.remove("logs");
+        world.run(120);
+
+        assertThat(world.target.indices.get("orders")).isSameAs(orders);
+    }
+
+    @Test
+    void mountedIndexIsNotCopiedAgainAfterARestartOfItsNode() {
+        logs.settings.put("index.store.type", "snapshot");
+        world.run(60);
+        FakeIndex first = copy();
+        logs.settings.put(FakeIndex.HISTORY, "mounted again");
+
+        assertSwitches();
+
+        assertThat(copy()).isSameAs(first);
     }
 
     @Test

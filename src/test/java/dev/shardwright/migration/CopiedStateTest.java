@@ -149,14 +149,15 @@ class CopiedStateTest {
         assertThat(world.status().checks().remarks()).anyMatch(text -> text.contains("logs") && text.contains(block));
     }
 
-    @Test
-    void aBlockThatTheUserSetsForTheCutoverStaysBehind() {
+    @ParameterizedTest
+    @ValueSource(strings = {"index.blocks.write", "index.blocks.read_only"})
+    void aBlockThatTheUserSetsForTheCutoverStaysBehind(String block) {
         DocumentWorld world = new DocumentWorld(1, WAIT).run(60);
-        world.source.indices.get("logs").block(true);
+        world.source.indices.get("logs").settings.put(block, "true");
 
         assertThat(world.move(Move.Proceed).run(60).result()).startsWith("True Switched");
 
-        assertThat(world.target.indices.values()).allMatch(FakeIndex::isWritable);
+        assertThat(onTarget(world, "logs")).doesNotContainKey(block);
     }
 
     @Test
@@ -309,6 +310,45 @@ class CopiedStateTest {
         assertThat(world.status().checks().remarks().stream()
                         .anyMatch(text -> text.contains("own settings and mappings")))
                 .isEqualTo(!isRecent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, month, false", "true, '', true", "false, month, true"})
+    void aMemberKeepsItsDateUnlessOnlyItsPolicyHasKeptTheLifecycleAway(boolean managed, String policy, boolean keeps) {
+        DocumentWorld world = withStream(PROCEED);
+        DataStreamInfo stream = world.source.streams.getFirst();
+        world.source.streams.set(0, new DataStreamInfo("events", stream.indices(), List.of(), false, false, managed));
+        world.source.indices.remove(".fs-events-000004");
+        world.source
+                .indices
+                .get(".ds-events-000001")
+                .settings
+                .putAll(Map.of(Application.POLICY, policy, "index.lifecycle.origination_date", "1234"));
+
+        assertThat(world.run(60).result()).startsWith("True Switched");
+
+        assertThat(onTarget(world, "migrated-ds-events-000001")
+                        .get("index.lifecycle.origination_date")
+                        .equals("1234"))
+                .isEqualTo(keeps);
+    }
+
+    @Test
+    void aFailureStoreKeepsTheRetentionThatItHasFromItsCluster() {
+        DocumentWorld world = withStream(PROCEED);
+        world.target.version = "9.3.2";
+        world.sourceLayouts.streams.put(
+                "events",
+                json("{failure_store: {enabled: true, lifecycle: {enabled: true, effective_retention: 365d}}}"));
+
+        assertThat(world.run(60).result()).startsWith("True Switched");
+
+        assertThat(world.targetLayouts
+                        .streams
+                        .get("events")
+                        .at("/failure_store/lifecycle/data_retention")
+                        .asText())
+                .isEqualTo("365d");
     }
 
     @Test

@@ -204,7 +204,6 @@ class DocumentCopyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Refused, False CannotCopy",
         "Differs, False DocumentMismatch",
         "Waiting, Unknown BlockTooLong",
         "Outdated, False SourceChanges",
@@ -223,15 +222,16 @@ class DocumentCopyTest {
         assertThat(world.source.indices.values()).allMatch(FakeIndex::isWritable);
     }
 
-    @Test
-    void documentOfAnotherWriterOpensTheSourceUntilItIsDeleted() {
+    @ParameterizedTest
+    @CsvSource({"Altered", "Refused"})
+    void documentThatCannotBeCopiedInTheBlockOpensTheSourceUntilItIsDeleted(CopyReport.State state) {
         DocumentWorld world = new DocumentWorld(1, PROCEED);
         List<CopyOrder> blocks = new ArrayList<>();
         world.trouble = order -> {
             if (order.task() == CopyOrder.Task.Finish && !blocks.contains(order)) {
                 blocks.add(order);
             }
-            return blocks.isEmpty() ? Optional.empty() : Optional.of(CopyReport.State.Altered);
+            return blocks.isEmpty() ? Optional.empty() : Optional.of(state);
         };
 
         assertThat(world.run(600).result()).startsWith("Unknown CannotCopy document 7");

@@ -158,9 +158,7 @@ public final class DocumentCopy {
             return true;
         }
         Set<String> names = requests.stream().map(LayoutRequest::index).collect(Collectors.toSet());
-        List<WantedCopy> copies = wanted.of(wanted.selection()).stream()
-                .filter(copy -> names.contains(copy.name()))
-                .toList();
+        List<WantedCopy> copies = wanted.of(wanted.selection(), names::contains);
         TargetView view = viewWithHistories();
         if (copies.size() < names.size()
                 || copies.stream().anyMatch(copy -> view.use(copy) != TargetIndexRule.Use.Continue)

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,9 +58,9 @@ public final class HandOver {
     void noteWriteBlocks(List<WantedCopy> copies) {
         if (control.blockedAtStart().isEmpty()) {
             control.write(new BlockedAtStart(copies.stream()
-                    .filter(copy -> original(copy).isOn(OriginalIndex.WRITE_BLOCK))
-                    .map(WantedCopy::name)
-                    .toList()));
+                    .filter(copy -> !original(copy).blocks().isEmpty())
+                    .collect(Collectors.toMap(
+                            WantedCopy::name, copy -> original(copy).blocks()))));
         }
     }
 
@@ -126,15 +125,15 @@ public final class HandOver {
     }
 
     private LastSteps lastSteps(List<WantedCopy> copies, TargetView view) {
-        Set<String> blockedAtStart =
-                Set.copyOf(control.blockedAtStart().map(BlockedAtStart::indices).orElse(List.of()));
+        Map<String, List<String>> atStart =
+                control.blockedAtStart().map(BlockedAtStart::blocks).orElse(Map.of());
         Map<String, List<String>> blocks = new TreeMap<>();
         List<DatedSeries> series = new ArrayList<>();
         for (WantedCopy copy : copies) {
             OriginalIndex index = original(copy);
             List<String> own = new ArrayList<>(index.blocks());
-            if (!blockedAtStart.contains(copy.name())
-                    || migration.getStatus().blockedIndices().contains(copy.name())) {
+            own.retainAll(atStart.getOrDefault(copy.name(), List.of()));
+            if (migration.getStatus().blockedIndices().contains(copy.name())) {
                 own.remove(OriginalIndex.WRITE_BLOCK);
             }
             if (!own.isEmpty() && view.isOwn(copy.target())) {

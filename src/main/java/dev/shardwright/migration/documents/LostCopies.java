@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
  * The indices that must be copied again from their beginning.
  *
  * @param causes by the name on the target
- * @param isAnyAbsent whether one of them has no copy any more, so that nothing must be deleted for it
+ * @param areAllAbsent whether none of them has a copy any more, so that nothing must be deleted
  */
-public record LostCopies(Map<String, String> causes, boolean isAnyAbsent) {
+public record LostCopies(Map<String, String> causes, boolean areAllAbsent) {
     private static final int MOST_IN_MESSAGE = 3;
 
     static final LostCopies NONE = new LostCopies(Map.of(), false);
@@ -21,13 +21,13 @@ public record LostCopies(Map<String, String> causes, boolean isAnyAbsent) {
     static LostCopies of(List<WantedCopy> copies, TargetView view) {
         Map<String, String> causes = new TreeMap<>();
         copies.forEach(copy -> view.whyLost(copy).ifPresent(why -> causes.put(copy.target(), why)));
-        return new LostCopies(causes, !causes.keySet().stream().allMatch(view::isCopy));
+        return new LostCopies(causes, causes.keySet().stream().noneMatch(view::isCopy));
     }
 
     LostCopies with(String index, String cause) {
         Map<String, String> all = new TreeMap<>(causes);
         all.put(index, cause);
-        return new LostCopies(all, isAnyAbsent);
+        return new LostCopies(all, false);
     }
 
     public boolean isEmpty() {

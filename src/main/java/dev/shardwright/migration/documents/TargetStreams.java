@@ -18,6 +18,7 @@ import dev.shardwright.base.elasticsearch.layout.RecreatedState;
 import dev.shardwright.base.elasticsearch.layout.StreamPart;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.WantedCopy;
+import dev.shardwright.migration.plan.IgnoredSettings;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +89,8 @@ record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster tar
 
     /**
      * A copy has no rollover, so a lifecycle would count from its creation, although it took documents until now. An index
-     * that has ended on the source with a date of its own keeps that.
+     * that has ended on the source with a date of its own keeps that, unless its policy has kept the lifecycle of the
+     * data stream away: the copy gets that policy only after the switch.
      */
     private void setAges(DataStreamInfo original, List<WantedCopy> copies, TargetView view, Instant now) {
         Set<String> writing = Stream.of(original.indices(), original.failures())
@@ -97,7 +99,14 @@ record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster tar
                 .collect(Collectors.toSet());
         TargetSettings settings = new TargetSettings(view);
         for (WantedCopy copy : copies) {
-            if (writing.contains(copy.name())
+            boolean hasBoth = original.managed()
+                    && !copy.source()
+                            .settings()
+                            .path(PolicyState.POLICY)
+                            .asText()
+                            .isBlank();
+            if (hasBoth
+                    || writing.contains(copy.name())
                     || copy.translation().settings().path(PolicyState.AGE_FROM).asLong(-1) < 0) {
                 settings.want(copy.target(), TargetRollovers.ageFrom(now));
             }
@@ -139,6 +148,10 @@ record TargetStreams(MigrationSpec spec, TargetCluster source, TargetCluster tar
                         !stream.failures().isEmpty(),
                         templates.getOrDefault(original.path("template").asText(), MissingNode.getInstance()),
                         server)));
+                if (stream.managed() && IgnoredSettings.of(spec).contains(PolicyState.POLICY)) {
+                    remarks.add("data stream " + stream.name() + ": without " + PolicyState.POLICY
+                            + ", its own lifecycle also deletes the indices that a policy keeps longer on the source");
+                }
             }
         }
         return remarks;

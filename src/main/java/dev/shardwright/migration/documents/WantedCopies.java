@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads what the selected indices of the source become on the target. */
@@ -35,6 +36,11 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
 
     /** The indices of a data stream come oldest first. Closed ones are left out. */
     List<WantedCopy> of(Selection selection) {
+        return of(selection, index -> true);
+    }
+
+    /** Reads the mappings of only some of them. */
+    List<WantedCopy> of(Selection selection, Predicate<String> isNeeded) {
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Map<String, Optional<String>> streams = new LinkedHashMap<>();
         new TreeMap<>(selection.members())
@@ -43,6 +49,7 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
         Set<String> open = selection.indices().stream()
                 .filter(IndexDetails::open)
                 .map(IndexDetails::name)
+                .filter(isNeeded)
                 .collect(Collectors.toCollection(TreeSet::new));
         open.forEach(index -> streams.putIfAbsent(index, Optional.empty()));
         streams.keySet().retainAll(open);

@@ -85,7 +85,10 @@ record WriteStates(Map<String, WriteState> source, Map<String, WriteState> targe
             if (now.target() == null) {
                 throw notStarted(copy.target(), "target");
             }
-            all.put(uuid, now);
+            // A mounted index cannot change, but gets a new history at each restart of its node.
+            boolean isMounted =
+                    copy.source().settings().path("index.store.type").asText().equals("snapshot");
+            all.put(uuid, isMounted ? new Histories(null, now.target()) : now);
         }
         return ledger.withHistories(all);
     }

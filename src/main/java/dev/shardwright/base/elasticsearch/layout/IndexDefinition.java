@@ -1,9 +1,11 @@
 package dev.shardwright.base.elasticsearch.layout;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.kubernetes.Digest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,6 +42,21 @@ public record IndexDefinition(
 
     /** @param settings flat */
     public static String revisionOf(JsonNode mappings, JsonNode settings) {
-        return Digest.ofText(mappings + "\n" + settings);
+        return Digest.ofText(mappings + "\n" + (settings instanceof ObjectNode flat ? withLists(flat) : settings));
+    }
+
+    /** Before 6.1, each element of a list is a setting whose name ends with its position. */
+    static ObjectNode withLists(ObjectNode settings) {
+        ObjectNode all = settings.deepCopy();
+        for (Map.Entry<String, JsonNode> setting : settings.properties()) {
+            if (setting.getKey().endsWith(".0")) {
+                String key = setting.getKey().substring(0, setting.getKey().length() - 2);
+                ArrayNode list = all.putArray(key);
+                while (all.has(key + "." + list.size())) {
+                    list.add(all.remove(key + "." + list.size()));
+                }
+            }
+        }
+        return all;
     }
 }

@@ -3,8 +3,6 @@ package dev.shardwright.base.elasticsearch.layout;
 import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
@@ -39,23 +37,8 @@ final class LayoutJson {
                     flat.text("index.uuid"),
                     flat.number("index.number_of_shards"),
                     mappings,
-                    withLists(),
+                    IndexDefinition.withLists(settings),
                     aliases);
-        }
-
-        /** Before 6.1, each element of a list is a setting whose name ends with its position. */
-        private ObjectNode withLists() {
-            ObjectNode all = settings.deepCopy();
-            for (Map.Entry<String, JsonNode> setting : settings.properties()) {
-                if (setting.getKey().endsWith(".0")) {
-                    String key = setting.getKey().substring(0, setting.getKey().length() - 2);
-                    ArrayNode list = all.putArray(key);
-                    while (all.has(key + "." + list.size())) {
-                        list.add(all.remove(key + "." + list.size()));
-                    }
-                }
-            }
-            return all;
         }
     }
 

@@ -32,9 +32,14 @@ public enum StreamPart {
         if (stream.get("failure_store") instanceof ObjectNode store) {
             ObjectNode options = body.putObject("failure_store")
                     .put("enabled", store.path("enabled").asBoolean());
-            // The other fields of the lifecycle follow from the settings of the cluster.
+            // Without a retention of its own, the default of its cluster applies, and another cluster can have a
+            // shorter one.
             if (store.get("lifecycle") instanceof ObjectNode lifecycle) {
-                options.set("lifecycle", lifecycle.deepCopy().retain("enabled", "data_retention"));
+                ObjectNode own = lifecycle.deepCopy().retain("enabled", "data_retention");
+                if (!own.has("data_retention") && lifecycle.has("effective_retention")) {
+                    own.set("data_retention", lifecycle.get("effective_retention"));
+                }
+                options.set("lifecycle", own);
             }
         }
         return body;

@@ -17,11 +17,11 @@ public record LastSteps(Map<String, List<String>> blocks, List<DatedSeries> seri
     public static final LastSteps NONE = new LastSteps(Map.of(), List.of());
 
     /**
-     * The indices of the source that had a write block when the first copy began. A later one serves the cutover, whoever
+     * The blocks that each index of the source had when the first copy began. A later one serves the cutover, whoever
      * has set it.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record BlockedAtStart(List<String> indices) {
+    public record BlockedAtStart(Map<String, List<String>> blocks) {
         public static final String ID = "blocked-at-start";
     }
 }

@@ -32,6 +32,10 @@ public record PrivilegeRule(String side, List<String> ofCluster, Map<String, Str
         return new PrivilegeRule("source", spec.copiesDocuments() ? List.of() : REPOSITORY, actions);
     }
 
+    public static PrivilegeRule ofFailureStores() {
+        return new PrivilegeRule("source", List.of(), Map.of("read_failure_store", "read_failure_store"));
+    }
+
     public static PrivilegeRule ofTarget(MigrationSpec spec) {
         Map<String, String> actions = counting();
         actions.put("indices:admin/settings/update", MANAGE);
