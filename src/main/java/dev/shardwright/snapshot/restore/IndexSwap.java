@@ -237,8 +237,8 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     /** After the swap there is no way back. Some versions count a clone at its full size against the disk watermarks. */
     private void tryClone(Place place) {
         deleteTrial();
-        Map<String, Optional<String>> settings =
-                Map.of("index.number_of_replicas", Optional.of("0"), OriginalIndex.AGE_FROM_NAME, Optional.empty());
+        Map<String, Optional<String>> settings = withoutAgeFromName(place.restored());
+        settings.put("index.number_of_replicas", Optional.of("0"));
         requireAccepted(
                 cluster().ask(api -> api.cloneIndex(place.restored().name(), replacement.trialName(), settings)),
                 "the restored index could not be cloned");
@@ -302,17 +302,22 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         }
         requireAccepted(cluster().ask(api -> api.blockWrites(place.name())), place.name() + " could not be blocked");
         Map<String, Optional<String>> settings = cloneSettings(place.named(), true);
-        // A pipeline that an index names cannot be deleted. ILM refuses a name without the date that it shall read.
-        Stream.of(
-                        Replacement.POLICY,
-                        OriginalIndex.AGE_FROM_NAME,
-                        Replacement.BLOCKED_BY,
-                        "index.default_pipeline",
-                        "index.final_pipeline")
+        settings.putAll(withoutAgeFromName(place.named()));
+        // A pipeline that an index names cannot be deleted.
+        Stream.of(Replacement.POLICY, Replacement.BLOCKED_BY, "index.default_pipeline", "index.final_pipeline")
                 .forEach(key -> settings.put(key, Optional.empty()));
         requireAccepted(
                 cluster().ask(api -> api.cloneIndex(place.name(), replacement.copyName(place.recorded()), settings)),
                 place.name() + " could not be copied");
+    }
+
+    /** ILM refuses a clone whose name lacks the date that it shall read. A server without ILM does not know the setting. */
+    private static Map<String, Optional<String>> withoutAgeFromName(IndexDetails source) {
+        Map<String, Optional<String>> settings = new TreeMap<>();
+        if (source.settings().containsKey(OriginalIndex.AGE_FROM_NAME)) {
+            settings.put(OriginalIndex.AGE_FROM_NAME, Optional.empty());
+        }
+        return settings;
     }
 
     /** A clone does not inherit its replicas. */
