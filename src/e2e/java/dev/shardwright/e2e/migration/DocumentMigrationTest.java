@@ -210,7 +210,7 @@ class DocumentMigrationTest {
         String uuid = to.get("/goods/_settings").findValue("uuid").asText();
 
         from.send("POST", "/goods/_close", null);
-        from.send("PUT", "/goods/_settings", "{\"analysis.analyzer.whole.tokenizer\":\"keyword\"}");
+        from.send("PUT", "/goods/_settings", "{\"analysis.analyzer.whole.type\":\"keyword\"}");
         from.send("POST", "/goods/_open?wait_for_active_shards=1", null);
         from.send("PUT", "/goods/_mapping", "{\"properties\":{\"sku\":{\"type\":\"text\",\"analyzer\":\"whole\"}}}");
         from.send("POST", "/goods/_bulk", "{\"index\":{}}\n{\"sku\":\"A-1\"}\n".repeat(50));
