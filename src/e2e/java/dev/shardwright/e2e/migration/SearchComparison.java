@@ -44,7 +44,10 @@ final class SearchComparison {
         return queries;
     }
 
-    /** Compares the indices of a pattern, their aliases, and these of their settings. It refreshes only the source. */
+    /**
+     * Compares the indices of a pattern, their aliases, and these of their settings. It refreshes only the source, and only
+     * the source may be blocked.
+     */
     SearchComparison compare(String pattern, Collection<String> settings) {
         source.send("POST", "/" + pattern + "/_refresh", null);
         JsonNode expected = source.get("/" + pattern + "?flat_settings");
@@ -58,6 +61,10 @@ final class SearchComparison {
             JsonNode copy = found.get(index);
             same(index + ": the aliases", original.get("aliases"), copy.get("aliases"));
             same(index + ": dynamic", dynamic(original), dynamic(copy));
+            if (names(copy.get("settings")).stream().anyMatch(name -> name.startsWith("index.blocks."))) {
+                differences.add(index + ": the target has a block: " + copy.get("settings"));
+            }
+            same(index + ": the replicas", replicas(original), replicas(copy));
             settings.forEach(name -> same(
                     index + ": " + name,
                     original.get("settings").get(name),
@@ -71,6 +78,10 @@ final class SearchComparison {
         aliases.retainAll(aliases(found));
         aliases.forEach(alias -> compareDocuments(alias, hits(source, alias, Map.of()), hits(target, alias, Map.of())));
         return this;
+    }
+
+    private static JsonNode replicas(JsonNode index) {
+        return index.get("settings").get("index.number_of_replicas");
     }
 
     private static String dynamic(JsonNode index) {
