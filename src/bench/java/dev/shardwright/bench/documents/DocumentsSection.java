@@ -175,10 +175,12 @@ public final class DocumentsSection implements Section {
         Instant began = migration.startJob();
         FastWaiting.until("all documents", () -> target.written(ALL) >= count);
         double written = shown("written", FastWaiting.seconds(began, Instant.now()));
-        migration.awaitCopy();
-        shown("compared", FastWaiting.seconds(began, Instant.now()));
+        assertThat(target.isGreenWithReplica(ALL))
+                .as("a replica before the comparison")
+                .isFalse();
         FastWaiting.until("the replica", () -> target.isGreenWithReplica(ALL));
         double green = shown("green", FastWaiting.seconds(began, Instant.now()));
+        migration.awaitCopy();
         assertThat(target.count(ALL)).isEqualTo(count);
         target.delete(ALL);
         return DocumentFigures.withReplica(written, green, dumping, options);
