@@ -39,11 +39,21 @@ import org.junit.jupiter.api.Test;
 class GeneratedCopyTest {
     private static final long SEED = Long.getLong("copy.seed", 1);
     private static final int RUNS = Integer.getInteger("copy.runs", 20);
-    /** How many seeds share one Migration. Each Migration starts Java several times. */
-    private static final int TOGETHER = Integer.getInteger("copy.together", 4);
+    /** How many seeds share one Migration. Each Migration has its own polls, and starts Java several times. */
+    private static final int TOGETHER = Integer.getInteger("copy.together", 10);
 
-    private static final String CERTIFICATES = System.getProperty("copy.clientAuthentication", "Required");
-    private static final int MIGRATIONS_AT_ONCE = 5;
+    /** For an earlier operator, whose Job has neither a client certificate nor a podTemplate. */
+    private static final boolean PLAIN = Boolean.getBoolean("copy.plain");
+
+    /** For so few documents, Java's second compiler needs more CPU time than it saves. */
+    private static final String CHEAP_PODS = """
+            podTemplate:
+              spec:
+                containers:
+                - {name: copy, env: [{name: _JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -Xms128m"}], resources: {requests: {cpu: 300m}}}
+            """;
+
+    private static final int MIGRATIONS_AT_ONCE = 2;
     private static final Duration SOON = Duration.ofMinutes(4);
 
     private static final Queue<PodHttp> CLIENTS = new ConcurrentLinkedQueue<>();
@@ -58,7 +68,7 @@ class GeneratedCopyTest {
         namespace = namespaces.open("generated-copy");
         resources = new Resources(namespace);
         ClusterManifest node = ClusterManifest.load("single")
-                .put("/http/tls/clientAuthentication", CERTIFICATES)
+                .put("/http/tls/clientAuthentication", PLAIN ? "None" : "Required")
                 .put("/config", "{path.repo: [/tmp/backup]}")
                 .withoutOwnIndices();
         source = namespace.apply(node.named("old"));
@@ -102,7 +112,7 @@ class GeneratedCopyTest {
         List<SourceStory> stories = LongStream.range(first, end)
                 .mapToObj(seed -> new SourceStory(seed, from))
                 .toList();
-        StoriesMigration migration = new StoriesMigration(namespace, stories, to);
+        StoriesMigration migration = new StoriesMigration(namespace, stories, to, PLAIN ? "" : CHEAP_PODS);
         try {
             migration.run();
             return stories.stream()

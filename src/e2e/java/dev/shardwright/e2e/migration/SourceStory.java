@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  */
 final class SourceStory {
     static final String REPOSITORY = "stories";
+    static final int FIRST_INDICES = 3;
 
     /** The settings that a story changes, each with its values. */
     static final Map<String, List<String>> SETTINGS = new TreeMap<>(Map.of(
@@ -163,7 +164,7 @@ final class SourceStory {
                 {"settings": {"number_of_shards": %d, "number_of_replicas": 0}, "aliases": %s,
                  "mappings": {"dynamic": %s, "properties": {
                    "group": {"type": "keyword"}, "name": {"type": "text"}, "price": {"type": "long"}}}}
-                """.formatted(1 + random.nextInt(2), aliases, dynamic);
+                """.formatted(random.nextInt(4) == 0 ? 2 : 1, aliases, dynamic);
     }
 
     private String snapshot() {
@@ -180,9 +181,9 @@ final class SourceStory {
         }
     }
 
-    /** A few writes and a deletion, which can come at any time. */
+    /** A write and a deletion, which can come at any time. Each busy index costs the copy further rounds, so it is one. */
     synchronized void work() {
-        Part part = pick(background, parts);
+        Part part = parts.get(Math.floorMod(seed, parts.size()));
         int id = DOCUMENTS + background.nextInt(NEIGHBOURS);
         bulk(
                 part.current,

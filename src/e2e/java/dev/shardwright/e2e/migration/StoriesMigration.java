@@ -34,7 +34,7 @@ final class StoriesMigration {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(500);
     /** With this rate, the first copy lasts for some seconds. */
-    private static final int KILOBYTES_OF_STORY = 20;
+    private static final int KILOBYTES_OF_STORY = 40;
 
     private static final Set<Phase> BLOCKED = EnumSet.of(Phase.Blocking, Phase.DeltaCopying);
     private static final Set<Phase> CHECKED = EnumSet.of(Phase.Switching, Phase.StartingPolicies, Phase.Switched);
@@ -44,9 +44,12 @@ final class StoriesMigration {
     private final List<SourceStory> stories;
     private final Search target;
     private final String name;
+    private final String moreSpec;
     private final Instant began = Instant.now();
 
-    StoriesMigration(TestNamespace namespace, List<SourceStory> stories, Search target) {
+    /** @param moreSpec lines of YAML */
+    StoriesMigration(TestNamespace namespace, List<SourceStory> stories, Search target, String moreSpec) {
+        this.moreSpec = moreSpec;
         this.namespace = namespace;
         this.resources = new Resources(namespace);
         this.stories = stories;
@@ -63,8 +66,11 @@ final class StoriesMigration {
         stories.forEach(SourceStory::begin);
         apply("Wait");
         await("the start", status -> status.phase() != null);
-        Waiting.until(name + ": the indices", SOON, this::state, () -> stories.stream()
-                .allMatch(story -> target.get("/" + story.prefix() + "*/_alias").size() == 3));
+        Waiting.until(
+                name + ": the indices",
+                SOON,
+                this::state,
+                () -> target.get("/" + patterns() + "/_alias").size() == SourceStory.FIRST_INDICES * stories.size());
         reach(Moment.BEFORE_FIRST_DOCUMENT);
         Waiting.until(name + ": the first document", SOON, this::state, this::hasDocuments);
         whileWriting(() -> {
@@ -88,14 +94,15 @@ final class StoriesMigration {
     }
 
     private void apply(String move) {
-        resources.apply("Migration", name, """
+        resources.apply(
+                "Migration", name, """
                 method: Documents
                 source: {clusterRef: {name: old}}
                 target: {clusterRef: {name: new}}
                 indices: [%s]
                 maxBytesPerSec: %dkb
                 cutover: {move: %s}
-                """.formatted(patterns(), KILOBYTES_OF_STORY * stories.size(), move));
+                """.formatted(patterns(), KILOBYTES_OF_STORY * stories.size(), move) + moreSpec);
     }
 
     private String patterns() {
