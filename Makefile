@@ -99,7 +99,7 @@ times: ## Writes the times of make verify on the last commit into dev/verify/tim
 	@python3 -B dev/verify/record.py $(if $(FROM),'$(FROM)')
 
 .PHONY: bench
-bench: jar ## Measures time, memory and requests, and updates docs and README: SECTIONS="start shards" selects sections
+bench: plugin ## Measures time, memory and requests, and updates docs and README: SECTIONS="start shards" selects sections
 	@IMAGE=$(IMAGE) JAR=$(JAR) SECTIONS="$(SECTIONS)" dev/bench
 
 .PHONY: docs
@@ -118,8 +118,8 @@ jar: ## Builds the operator as one jar, if a source or the commit has changed
 	fi
 
 .PHONY: plugin
-plugin: ## Builds the kubectl plugin into target/plugin, without Java
-	@deploy/plugin/build
+plugin: jar ## Builds the kubectl plugin with its own Java runtime into target/plugin, and as an archive into target/archives
+	@deploy/plugin/build $(JAR)
 
 .PHONY: image
 image: jar ## Builds the operator's image without Docker, into the cache

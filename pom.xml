@@ -227,6 +227,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- The archive of the command report. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
     <!-- What a cron expression means. -->
     <dependency>
       <groupId>com.cronutils</groupId>

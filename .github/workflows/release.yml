@@ -1,4 +1,4 @@
-# Publishes a release when a tag such as v0.1.0 is pushed: an image for two processors, the Helm chart, and the files of dev/release.
+# Publishes a release when a tag such as v0.1.0 is pushed: an image for two processors, the Helm chart, the plugin for each system, and the files of dev/release.
 # This workflow needs GitHub and has never run: try it in a fork before the first release.
 name: Release
 
@@ -79,10 +79,56 @@ jobs:
           password: ${{ github.token }}
       - run: docker push "$IMAGE"
 
-  release:
-    needs: [versions, image]
+  jar:
+    needs: versions
     runs-on: ubuntu-24.04
     permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: make jar
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: jar
+          path: target/shardwright-*-runner.jar
+
+  # A Java runtime is linked on its own system. The job release packs the plugin for its system itself.
+  plugin:
+    needs: jar
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    permissions:
+      actions: read
+      contents: read
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: gh run download "$GITHUB_RUN_ID" --name jar --dir target
+      - run: deploy/plugin/build target/shardwright-*-runner.jar
+      - name: Start the plugin
+        run: |
+          for launcher in target/plugin/kubectl-shardwright*; do "$launcher" preview --offline samples/quickstart.yaml; done
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: plugin-${{ matrix.runner }}
+          path: target/archives/*.tar.gz
+
+  release:
+    needs: [versions, image, plugin]
+    runs-on: ubuntu-24.04
+    permissions:
+      actions: read
       contents: write
       packages: write
       id-token: write
@@ -96,6 +142,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Fetch the plugin for the other systems
+        run: |
+          gh run download "$GITHUB_RUN_ID" --pattern 'plugin-*' --dir target/downloads
+          mkdir -p target/archives
+          mv target/downloads/*/*.tar.gz target/archives
       - run: dev/release "$TAG"
       - uses: docker/login-action@c94ce9fb468520275223c153574b00df6fe4bcc9 # v3.7.0
         with:

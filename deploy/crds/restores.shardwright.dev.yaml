@@ -607,6 +607,31 @@ spec:
                     \ to set again at the end. JSON, compressed (gzip, Base64) if\
                     \ it is long. Absent after the Restore has ended. Do not edit."
                   type: string
+                refusal:
+                  description: "Why the Restore has ended without a start, and the\
+                    \ commands that lead out."
+                  properties:
+                    cause:
+                      description: "What is wrong. If there is no remedy, also what\
+                        \ to change in the spec."
+                      type: string
+                    remedies:
+                      description: "The commands that lead out, in the order in which\
+                        \ to consider them."
+                      items:
+                        properties:
+                          command:
+                            description: "The command, as a list of words without\
+                              \ quotes."
+                            items:
+                              type: string
+                            type: array
+                          description:
+                            description: "What the command does, and what that costs."
+                            type: string
+                        type: object
+                      type: array
+                  type: object
                 replaced:
                   description: "For spec.conflict Replace: the copies that have the\
                     \ documents of the replaced indices. They stay until you delete\

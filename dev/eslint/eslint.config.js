@@ -5,7 +5,7 @@ import globals from 'globals';
 export default [
     js.configs.recommended,
     {rules: {'eqeqeq': 'error', 'no-var': 'error', 'prefer-const': 'error'}},
-    {files: ['deploy/console/**', 'src/test/resources/console/**', 'dev/site/assets/**'], languageOptions: {globals: globals.browser}},
+    {files: ['src/main/resources/dev/shardwright/command-line/console/**', 'src/test/resources/console/**', 'dev/site/assets/**'], languageOptions: {globals: globals.browser}},
     {files: ['dev/**'], ignores: ['dev/site/assets/**'], languageOptions: {globals: globals.node}},
     // Filebeat runs ECMAScript 5, and calls the function process.
     {

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from suite import read_list
 
-# A test runs a command through Main, with java -jar, or by giving the jar to the kubectl plugin.
+# A test runs a command through Main, with java -jar, or through the launcher of the kubectl plugin, which needs the jar.
 RUNS_COMMAND = r"\bMain\b|(?<![\w-])-jar\b|SHARDWRIGHT_JAR|shardwright\.jar"
 QUALIFIED_NAME = re.compile(r"\b((?:[a-z]\w*\.)+)([A-Z]\w*|\*)")
 

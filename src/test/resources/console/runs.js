@@ -23,7 +23,7 @@ globalThis.addRuns = ({namespace, schedule, repository, count, hours, drillEvery
     const read = globalThis.fetch;
     globalThis.fetch = async (address, options) => {
         const answer = await read(address, options);
-        const added = {snapshots, restores}[new RegExp(`/namespaces/${namespace}/(\\w+)\\?`).exec(address)?.[1]];
+        const added = {snapshots, restores}[new RegExp(`^data/(\\w+)\\?namespace=${namespace}$`).exec(address)?.[1]];
         if (!added) return answer;
         const {items} = await answer.json();
         return Response.json({items: [...items, ...added.filter(({metadata}) => !items.some(item => item.metadata.name === metadata.name))]});

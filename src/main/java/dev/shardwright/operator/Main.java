@@ -4,7 +4,7 @@ import dev.shardwright.base.elasticsearch.network.HttpProxies;
 import dev.shardwright.base.kubernetes.ClusterDomain;
 import dev.shardwright.base.version.Build;
 import dev.shardwright.cli.command.RootCommand;
-import dev.shardwright.cli.command.Terminal;
+import dev.shardwright.cli.terminal.Terminal;
 import dev.shardwright.migration.documents.worker.CopyDocumentsCommand;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;

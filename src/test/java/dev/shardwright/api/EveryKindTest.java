@@ -72,8 +72,10 @@ class EveryKindTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void theConsoleListsItAndHasItsFacts(Names names) throws IOException {
-        assertThat(Files.readString(Path.of("deploy/console/lists.js"))).contains("'" + names.plural() + "'");
-        assertThat(Files.readString(Path.of("deploy/console/resource.js"))).contains("\n    " + names.kind() + ": ");
+        assertThat(Files.readString(Path.of("src/main/resources/dev/shardwright/command-line/console/lists.js")))
+                .contains("'" + names.plural() + "'");
+        assertThat(Files.readString(Path.of("src/main/resources/dev/shardwright/command-line/console/resource.js")))
+                .contains("\n    " + names.kind() + ": ");
     }
 
     private static List<String> verbs(String resource) throws IOException {

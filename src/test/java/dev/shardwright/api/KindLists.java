@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The lists of all kinds outside of Java. Those of the plugin and the console are parts of files that people edit. */
+/** The lists of all kinds. Those of the plugin and the console are parts of files that people edit. */
 final class KindLists {
     private static final Path KUSTOMIZATION = Path.of("deploy/crds/kustomization.yaml");
-    private static final Path PLUGIN = Path.of("deploy/plugin/lib/kinds.sh");
-    private static final Path CONSOLE = Path.of("deploy/console/kubernetes.js");
+    private static final Path PLUGIN = Path.of("src/main/java/dev/shardwright/cli/kubectl/OwnKind.java");
+    private static final Path CONSOLE =
+            Path.of("src/main/resources/dev/shardwright/command-line/console/kubernetes.js");
 
     private KindLists() {}
 
@@ -40,9 +41,10 @@ final class KindLists {
                 PLUGIN,
                 withPart(
                         PLUGIN,
-                        "\nKINDS='\n",
-                        lines(kinds, names -> String.join(" ", names.kind(), names.plural(), names.shortName())),
-                        "'\n"),
+                        "run make crds.\n",
+                        lines(kinds, names -> "    %s(\"%s\", \"%s\"),"
+                                .formatted(names.kind(), names.plural(), names.shortName())),
+                        "    ;\n"),
                 CONSOLE,
                 withPart(
                         CONSOLE,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The advice of {@code kubectl shardwright why}, by condition and reason. The build puts it into the plugin. */
 final class PluginAdvice {
-    static final Path FILE = Path.of("deploy/plugin/advice.txt");
+    static final Path FILE = Path.of("src/main/resources/dev/shardwright/command-line/advice.txt");
 
     private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\(([^)]*)\\)");
 

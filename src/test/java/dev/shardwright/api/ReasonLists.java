@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The lists of reasons in the health check for Argo CD, the console and the alerts. They are parts of files that people edit. */
 final class ReasonLists {
     static final Path HEALTH = Path.of("deploy/argocd/shardwright.dev/_/health.lua");
-    private static final Path CONSOLE = Path.of("deploy/console/state.js");
+    private static final Path CONSOLE = Path.of("src/main/resources/dev/shardwright/command-line/console/state.js");
     private static final Path ALERTS = Path.of("deploy/monitoring/alerts.yaml");
 
     private ReasonLists() {}

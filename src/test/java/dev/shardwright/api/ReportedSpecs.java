@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** The fields with {@link Reported}, as groups for the report of the kubectl plugin: one for each kind and each record. */
 final class ReportedSpecs {
-    static final Path FILE = Path.of("deploy/plugin/reported-specs.txt");
+    static final Path FILE = Path.of("src/main/resources/dev/shardwright/command-line/reported-specs.txt");
 
     private final Map<String, String> groups = new TreeMap<>();
 

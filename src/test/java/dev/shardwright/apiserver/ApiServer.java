@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.apiserver.plugin.BuiltPlugin;
+import dev.shardwright.apiserver.plugin.PluginRun;
 import dev.shardwright.base.kubernetes.client.ApiServerConnections;
 import dev.shardwright.base.kubernetes.json.ClientJson;
 import io.fabric8.kubeapitest.KubeAPIServer;
@@ -234,9 +235,13 @@ public final class ApiServer {
         return Kubectl.run(binaries.resolve("kubectl"), kubeconfig, arguments);
     }
 
-    /** Runs kubectl with all rights and our plugin. The folder is first in PATH and is also TMPDIR. */
+    /**
+     * Runs kubectl with all rights and our plugin. The folder is first in PATH and is also TMPDIR. A command of the plugin runs in this
+     * JVM.
+     */
     public Kubectl plugin(Path folder, String... arguments) {
-        return Kubectl.run(pluginCommand(folder, arguments));
+        ProcessBuilder command = pluginCommand(folder, arguments);
+        return arguments[0].equals("shardwright") ? PluginRun.of(command) : Kubectl.run(command);
     }
 
     /** Prepares the same command as {@link #plugin}, for a process that runs until the test stops it. */

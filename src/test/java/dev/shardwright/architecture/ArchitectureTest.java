@@ -309,10 +309,22 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsNeedNoKubernetes = noClasses()
             .that()
-            .resideInAnyPackage("dev.shardwright.cli.command..", "dev.shardwright.base.capacity..")
+            .resideInAnyPackage(
+                    "dev.shardwright.cli.command..", "dev.shardwright.cli.sizing..", "dev.shardwright.base.capacity..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "io.javaoperatorsdk..", "io.quarkus..", "jakarta..", "org.slf4j..");
+
+    /** Only preview and takeover can afford the time that the client in Java needs to start. */
+    @ArchTest
+    static final ArchRule dailyCommandsUseKubectl = noClasses()
+            .that()
+            .resideInAPackage("dev.shardwright.cli..")
+            .and()
+            .resideOutsideOfPackages("..cli.preview..", "..cli.takeover..", "..cli.kubeconfig..", "..cli.convert..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.fabric8.kubernetes.client..", "io.javaoperatorsdk..", "io.quarkus..");
 
     /** Workflows do not know how a cluster runs its nodes. */
     @ArchTest

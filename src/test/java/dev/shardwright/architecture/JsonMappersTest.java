@@ -31,6 +31,7 @@ class JsonMappersTest {
             "BoundedJson",
             "ClientJson",
             "DocumentAnswers",
+            "KubectlJson",
             "SourceBytes",
             "StrictJson",
             "TemplateOverlay",

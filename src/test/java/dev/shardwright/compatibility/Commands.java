@@ -1,83 +1,39 @@
 package dev.shardwright.compatibility;
 
-import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.cli.command.CommandRun;
-import dev.shardwright.operator.Main;
-import dev.shardwright.scripts.ScriptRunner;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
+import dev.shardwright.cli.kubectl.OwnKind;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The commands and flags of the jar and of the kubectl plugin. A flag counts if the help names it and the program accepts it. */
+/** The commands and flags of the jar, which is also the kubectl plugin. A flag counts if the help names it and the program accepts it. */
 final class Commands {
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][a-z-]*)";
 
-    private final ScriptRunner runner;
+    private Commands() {}
 
-    Commands(Path work) {
-        runner = new ScriptRunner(work);
-    }
-
-    void addTo(Inventory names) throws IOException, InterruptedException {
-        for (String command : find("'(\\w+) --help'", jar("no-such-command").output())) {
-            if (jar(command, "--help").code() == 0) {
+    static void addTo(Inventory names) {
+        for (String command : find("(?m)^  ([a-z][a-z-]*)  ", answer("--help"))) {
+            CommandRun help = CommandRun.of(command, "--help");
+            if (help.exitCode() == 0) {
                 names.add("commands of the jar", command);
-                addFlags(command, names);
-            }
-        }
-
-        String plugin = BuiltPlugin.program().toString();
-        String script = Files.readString(Path.of(plugin));
-        Set<String> flags = new HashSet<>();
-        for (String command :
-                find("(?m)^  ([a-z][a-z-]*)  ", runner.run(plugin, "help").output())) {
-            String help = runner.run(plugin, "help", command).output();
-            if (help.contains("Usage: kubectl shardwright " + command)) {
                 names.add("commands of the plugin", command);
-                for (String flag : find(FLAG, help)) {
-                    // "value" is an operand after a flag that needs none.
-                    if (!flags.contains(flag)
-                            && runner.run(plugin, command, flag, "value", "--help")
-                                            .code()
-                                    == 0) {
-                        flags.add(flag);
-                    }
-                }
+                addFlags(command, help.output(), names);
             }
         }
-        flags.forEach(flag -> names.add("flags of the plugin", flag));
-        for (String kind : find("(?m)^[A-Z]\\w+ [a-z]+ (es[a-z]+)$", script)) {
+        for (OwnKind kind : OwnKind.values()) {
             // The name is checked after the kind is accepted, and before any request.
-            if (runner.run(plugin, "why", kind + "/").output().contains("has no name")) {
-                names.add("kinds of the plugin", kind);
+            if (answer("why", kind.shortName() + "/").contains("has no name")) {
+                names.add("kinds of the plugin", kind.shortName());
             }
         }
     }
 
-    private ScriptRunner.Result jar(String command, String... flags) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                command));
-        line.addAll(List.of(flags));
-        return runner.run(line.toArray(String[]::new));
-    }
-
-    private static void addFlags(String command, Inventory names) {
-        for (String flag : find(FLAG, answer(command, "--help"))) {
-            // The answer to an unknown flag has the same words for every flag. The second one keeps the command from
-            // running.
-            String unknown = answer(command, "--no-such-flag", "--other-flag").replace("--no-such-flag", flag);
-            if (!answer(command, flag, "--other-flag").equals(unknown)) {
+    private static void addFlags(String command, String help, Inventory names) {
+        for (String flag : find(FLAG, help)) {
+            // With --help, a command reads its arguments and does nothing.
+            if (!answer(command, "--help", flag).contains("unknown option " + flag + ":")) {
                 names.add("flags of " + command, flag);
+                names.add("flags of the plugin", flag);
             }
         }
     }

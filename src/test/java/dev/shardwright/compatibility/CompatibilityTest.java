@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,8 +22,8 @@ class CompatibilityTest {
     private static List<RemovedName> listed;
 
     @BeforeAll
-    static void readToday(@TempDir Path work) throws IOException, InterruptedException, ReflectiveOperationException {
-        today = Offer.today(work);
+    static void readToday() throws IOException, InterruptedException, ReflectiveOperationException {
+        today = Offer.today();
         String next = System.getProperty("compatibility.record");
         if (next != null) {
             LastRelease.RECORDED.replace(next, today);

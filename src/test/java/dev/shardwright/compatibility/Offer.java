@@ -36,7 +36,7 @@ record Offer(Inventory schemas, Inventory names) {
     }
 
     /** Asks the code and the generated files of this checkout. */
-    static Offer today(Path work) throws IOException, InterruptedException, ReflectiveOperationException {
+    static Offer today() throws IOException, InterruptedException, ReflectiveOperationException {
         Path checkout = Path.of("");
         List<JsonNode> crds = Schemas.crds(checkout);
         Inventory schemas = Inventory.parse(
@@ -47,7 +47,7 @@ record Offer(Inventory schemas, Inventory names) {
         crds.forEach(crd -> addKind(names, crd.path("spec")));
         StatusWords.addTo(names);
         Settings.addTo(names, classes);
-        new Commands(work).addTo(names);
+        Commands.addTo(names);
         addKeys(names, classes);
         addMonitoring(names);
         addFolders(names);

@@ -40,7 +40,6 @@ class ReleaseTest {
                 "dev/lib/editor_schemas.py",
                 "LICENSE",
                 "dev/versions",
-                "deploy/console/index.html",
                 POM,
                 BASE,
                 CHART,
@@ -59,7 +58,17 @@ class ReleaseTest {
         edit(ARGO, "targetRevision: v.*", "targetRevision: v7.8.9");
 
         runner = new ScriptRunner(work);
-        runner.script("dev/jdk", "echo /jdk");
+        runner.script("dev/jdk", "echo \"$PWD/jdk\"");
+        runner.script(
+                "jdk/bin/jlink",
+                "for last; do :; done; mkdir \"$last\"; echo 25 >\"$last/release\"; ln -s release \"$last/link\"");
+        runner.program("uname", "if [ \"${1:-}\" = -m ]; then echo x86_64; else echo Linux; fi");
+        for (String other : List.of("darwin-arm64", "windows-amd64")) {
+            Files.writeString(
+                    Files.createDirectories(work.resolve("target/archives"))
+                            .resolve("kubectl-shardwright-" + other + ".tar.gz"),
+                    other);
+        }
         runner.script(
                 "dev/maven",
                 "echo libraries >target/release/shardwright.cdx.json; echo jar >target/shardwright-7.8.9-runner.jar");
@@ -82,7 +91,9 @@ class ReleaseTest {
                 .map(line -> line.replaceFirst("^[0-9a-f]{64}  ", ""))
                 .containsExactlyInAnyOrder(
                         "install.yaml",
-                        "kubectl-shardwright.tar.gz",
+                        "kubectl-shardwright-darwin-arm64.tar.gz",
+                        "kubectl-shardwright-linux-amd64.tar.gz",
+                        "kubectl-shardwright-windows-amd64.tar.gz",
                         "shardwright-7.8.9.tgz",
                         "shardwright-krew.yaml",
                         "shardwright-schemas.tar.gz",
@@ -99,10 +110,16 @@ class ReleaseTest {
                 .readTree(work.resolve("target/release/shardwright-krew.yaml").toFile())
                 .path("spec");
         assertThat(spec.path("version").asText()).isEqualTo("v7.8.9");
-        assertThat(spec.at("/platforms/0/uri").asText())
-                .endsWith("/releases/download/v7.8.9/kubectl-shardwright.tar.gz");
-        assertThat(Files.readAllLines(work.resolve("target/release/checksums.txt")))
-                .contains(spec.at("/platforms/0/sha256").asText() + "  kubectl-shardwright.tar.gz");
+        assertThat(spec.findValuesAsText("os")).containsExactly("darwin", "linux");
+        for (JsonNode platform : spec.path("platforms")) {
+            String archive = "kubectl-shardwright-%s-%s.tar.gz"
+                    .formatted(
+                            platform.findValue("os").asText(),
+                            platform.findValue("arch").asText());
+            assertThat(platform.path("uri").asText()).endsWith("/releases/download/v7.8.9/" + archive);
+            assertThat(Files.readAllLines(work.resolve("target/release/checksums.txt")))
+                    .contains(platform.path("sha256").asText() + "  " + archive);
+        }
     }
 
     @Test
@@ -141,16 +158,21 @@ class ReleaseTest {
     }
 
     @Test
-    void shipsTheBuiltPlugin() throws IOException, InterruptedException {
+    void thePluginHasItsLauncherTheJarAndARuntimeWithoutLinks() throws IOException, InterruptedException {
         assertThat(release("v7.8.9").code()).isZero();
-        String archive =
-                work.resolve("target/release/kubectl-shardwright.tar.gz").toString();
+        String archive = work.resolve("target/release/kubectl-shardwright-linux-amd64.tar.gz")
+                .toString();
 
         assertThat(runner.run("tar", "-tzf", archive).output().lines())
-                .containsExactly("./kubectl-shardwright", "./kubectl_complete-shardwright", "./LICENSE");
-        assertThat(runner.run("tar", "-xzOf", archive, "./kubectl-shardwright").output())
-                .contains(Files.readString(Path.of("deploy/plugin/advice.txt")))
-                .contains(Files.readString(Path.of("deploy/console/index.html")));
+                .map(file -> file.replaceFirst("^kubectl-shardwright/", ""))
+                .contains(
+                        "kubectl-shardwright",
+                        "kubectl_complete-shardwright",
+                        "shardwright.jar",
+                        "runtime/release",
+                        "training/build-id",
+                        "LICENSE");
+        assertThat(runner.run("tar", "-tvzf", archive).output().lines()).allMatch(line -> line.matches("[-d].*"));
     }
 
     @ParameterizedTest
@@ -170,7 +192,7 @@ class ReleaseTest {
 
         assertThat(result.messages()).containsExactly(file + " must contain: " + right);
         assertThat(result.code()).isEqualTo(1);
-        assertThat(work.resolve("target")).doesNotExist();
+        assertThat(work.resolve("target/release")).doesNotExist();
     }
 
     @Test
@@ -188,7 +210,7 @@ class ReleaseTest {
 
         assertThat(other.messages()).hasSize(5).allMatch(line -> line.contains("8.0.0"));
         assertThat(other.code()).isEqualTo(1);
-        assertThat(work.resolve("target")).doesNotExist();
+        assertThat(work.resolve("target/release")).doesNotExist();
     }
 
     @ParameterizedTest

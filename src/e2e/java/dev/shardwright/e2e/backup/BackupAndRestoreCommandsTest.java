@@ -102,24 +102,24 @@ class BackupAndRestoreCommandsTest {
         succeeds("restore single \"" + ODD.replace("$", "\\$") + "\" --to '$0-100%-é'");
         assertThat(elastic.count(encoded("$0-100%-é"))).isEqualTo(7);
         pasteAll(refused("restore single '주문*'"), 2);
-        assertThat(elastic.count(encoded("copy-" + ODD))).isEqualTo(7);
+        assertThat(elastic.count(encoded("restored-" + ODD))).isEqualTo(7);
     }
 
     private void dataStream() {
         pasteAll(refused("restore single events"), 1);
-        assertThat(elastic.get("/_data_stream/copy-events").path("data_streams"))
+        assertThat(elastic.get("/_data_stream/restored-*-events").path("data_streams"))
                 .hasSize(1);
         elastic.send("DELETE", "/_data_stream/events", null);
         succeeds("restore single events");
-        assertThat(elastic.count("events,copy-events")).isEqualTo(2);
+        assertThat(elastic.count("events,restored-*-events")).isEqualTo(2);
     }
 
     private void closedAndBlockedIndices() {
         elastic.send("POST", "/closed/_close", null);
         pasteAll(refused("restore single closed"), 3);
-        assertThat(elastic.count("closed,copy-closed")).isEqualTo(40);
+        assertThat(elastic.count("closed,restored-closed")).isEqualTo(40);
         pasteAll(refused("restore single blocked"), 2);
-        assertThat(elastic.count("copy-blocked")).isEqualTo(30);
+        assertThat(elastic.count("restored-blocked")).isEqualTo(30);
     }
 
     private void indexThatWasCreatedAgain() {
@@ -137,10 +137,12 @@ class BackupAndRestoreCommandsTest {
         assertThat(elastic.count("earlier")).isEqualTo(2000);
 
         assertThat(commands(refused("restore single orders")))
-                .hasSize(4)
+                .hasSize(2)
                 .first()
                 .asString()
-                .contains("--replace", stored());
+                .contains("--replace")
+                .as("it asks which snapshot to take")
+                .doesNotContain("--snapshot");
         Waiting.until(
                 "the advice of the recovery point",
                 Duration.ofMinutes(1),
@@ -156,8 +158,15 @@ class BackupAndRestoreCommandsTest {
     }
 
     private void mistakes() {
+        assertThat(refused("restore single orders --dry-run")).contains("kind: Restore", "would refuse", "--replace");
+        assertThat(succeeds("restore single orders --to unused --dry-run"))
+                .contains("kind: Restore", "is possible now");
+        assertThat(
+                        refused(
+                                "es single POST '/_bulk?filter_path=items.*.error' '{\"delete\": {\"_index\": \"none\", \"_id\": \"1\"}}'"))
+                .contains("index_not_found_exception");
         assertThat(refused("restore single order"))
-                .contains("does not contain order")
+                .contains("does not contain order", "kubectl shardwright snapshots esrepo/")
                 .doesNotContain("This Restore");
         assertThat(refused("restore single orders --before 7d")).contains("that fits is " + stored());
     }
@@ -184,7 +193,7 @@ class BackupAndRestoreCommandsTest {
         String refusal = refused("restore single " + MinioBackups.OLD + " --replace");
         assertThat(refusal).contains("kubectl shardwright why single");
         pasteAll(refusal, 1);
-        assertThat(elastic.count("copy-" + MinioBackups.OLD)).isEqualTo(100);
+        assertThat(elastic.count("restored-" + MinioBackups.OLD)).isEqualTo(100);
         elastic.send("DELETE", "/" + MinioBackups.OLD, null);
     }
 

@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.backup.MinioBackups.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -50,7 +51,7 @@ class ChoosingSnapshotsTest {
 
     private static String list(MinioBackups backups, String index) {
         return Command.run(
-                "deploy/plugin/kubectl-shardwright",
+                BuiltPlugin.program().toString(),
                 "snapshots",
                 "backups",
                 "-n",

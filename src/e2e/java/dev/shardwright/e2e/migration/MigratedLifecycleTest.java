@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.Cluster;
@@ -104,8 +105,8 @@ class MigratedLifecycleTest {
         assertThat(advice).contains("IndexTemplate/metrics", "ordinary writes to the next index are refused");
         COMMAND.matcher(advice)
                 .results()
-                .forEach(command -> Console.print(
-                        Command.run("sh", "-c", "deploy/plugin/kubectl-shardwright " + command.group(1))));
+                .forEach(command ->
+                        Console.print(Command.run("sh", "-c", BuiltPlugin.program() + " " + command.group(1))));
         resources.await(Migration.class, "documents", "Succeeded", "True", "Switched", SOON);
 
         to.send("PUT", "/metrics-app-2027.01.08/_doc/1", "{\"host\": \"a\"}");

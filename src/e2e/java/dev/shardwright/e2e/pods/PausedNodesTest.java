@@ -2,6 +2,7 @@ package dev.shardwright.e2e.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -146,7 +147,7 @@ class PausedNodesTest {
 
     private static void requestRestart(Cluster cluster) {
         Command.run(
-                "deploy/plugin/kubectl-shardwright",
+                BuiltPlugin.program().toString(),
                 "restart",
                 cluster.name(),
                 "-n",

@@ -2,6 +2,7 @@ package dev.shardwright.e2e.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -165,7 +166,7 @@ class UnhealthyNodesTest {
 
     private static void requestRestart(Cluster cluster) {
         String namespace = cluster.namespace().name();
-        cure(cluster, FIRST, "deploy/plugin/kubectl-shardwright", "restart", cluster.name(), "-n", namespace);
+        cure(cluster, FIRST, BuiltPlugin.program().toString(), "restart", cluster.name(), "-n", namespace);
     }
 
     private static void cure(Cluster cluster, String node, String... command) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -225,7 +226,9 @@ class LifecycleAfterRestoreTest {
 
     private static String run(String command) {
         String output = Command.run(
-                "sh", "-c", command.replace("kubectl shardwright", "deploy/plugin/kubectl-shardwright") + " 2>&1");
+                "sh",
+                "-c",
+                command.replace("kubectl shardwright", BuiltPlugin.program().toString()) + " 2>&1");
         Console.print(output);
         return output;
     }

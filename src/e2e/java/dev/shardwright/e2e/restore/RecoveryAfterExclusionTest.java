@@ -2,6 +2,7 @@ package dev.shardwright.e2e.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
@@ -61,7 +62,7 @@ class RecoveryAfterExclusionTest {
         assertThat(stalled).contains(manual, "often-");
         assertThat(shop.cluster().endpoints()).isEmpty();
         String namespace = shop.namespace().name();
-        assertThat(Command.run("deploy/plugin/kubectl-shardwright", "snapshots", "backups", "-n", namespace))
+        assertThat(Command.run(BuiltPlugin.program().toString(), "snapshots", "backups", "-n", namespace))
                 .contains(manual, newer);
         shop.namespace().apply(shop.manifest("snapshot: " + manual));
         shop.awaitServing();

@@ -8,6 +8,7 @@ import dev.shardwright.api.RedIndices;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -195,7 +196,7 @@ class RedIndicesTest {
 
     private static String plugin(Shop shop, String command, String name) {
         String output = Command.run(
-                "deploy/plugin/kubectl-shardwright",
+                BuiltPlugin.program().toString(),
                 command,
                 name,
                 "-n",

@@ -11,6 +11,7 @@ import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -274,8 +275,7 @@ class ReplaceIndexTest {
     private static int paste(String message) {
         List<String> commands =
                 COMMAND.matcher(message).results().map(found -> found.group(1)).toList();
-        commands.forEach(
-                command -> Console.print(Command.run("sh", "-c", "deploy/plugin/kubectl-shardwright " + command)));
+        commands.forEach(command -> Console.print(Command.run("sh", "-c", BuiltPlugin.program() + " " + command)));
         return commands.size();
     }
 }

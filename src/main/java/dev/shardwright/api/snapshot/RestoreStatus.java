@@ -48,6 +48,9 @@ public record RestoreStatus(
         @JsonPropertyDescription("The result of the checks before the restore.")
         Preflight preflight,
 
+        @JsonPropertyDescription("Why the Restore has ended without a start, and the commands that lead out.")
+        RestoreRefusal refusal,
+
         @JsonPropertyDescription(
                 "The current step: Waiting, Checking, Preparing, Restoring, Verifying, PuttingBack or Ended.")
         Step step,

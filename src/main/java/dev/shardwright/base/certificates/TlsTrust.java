@@ -84,6 +84,21 @@ public record TlsTrust(SSLContext context, HostnameVerifier verifier) {
                 .map(Pem::of);
     }
 
+    /** Trust in the server behind a port that kubectl forwards, whose certificate is not valid for localhost. */
+    public static SSLContext forForwardedPort(Optional<IssuedCertificate> client)
+            throws UnreadableCertificateException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    client.isPresent() ? keyManagers(client.get()) : null,
+                    new TrustManager[] {new ForwardedPortTrustManager()},
+                    Keys.RANDOM);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("this Java has no TLS", e);
+        }
+    }
+
     /** Trust in the public certificate authorities of the Java runtime. */
     public static TlsTrust ofPublicAuthorities() {
         try {

@@ -1,6 +1,8 @@
 package dev.shardwright.base.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +42,14 @@ public record ClusterCommands(String namespace, String cluster) {
         return kubectl(Stream.concat(Stream.of("shardwright", command, cluster), Stream.of(arguments))
                 .map(ClusterCommands::quoted)
                 .collect(Collectors.joining(" ")));
+    }
+
+    /** A command of the kubectl plugin, as a list of words. Options come before a -- in it. */
+    public static List<String> pluginWords(String namespace, List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of("kubectl", "shardwright"));
+        words.addAll(arguments);
+        words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of("-n", namespace));
+        return words;
     }
 
     /** The commands that delete the cluster with all its data. */

@@ -9,6 +9,10 @@ import dev.shardwright.cli.convert.source.InvalidManifestException;
 import dev.shardwright.cli.convert.source.SourceObject;
 import dev.shardwright.cli.convert.source.Warning;
 import dev.shardwright.cli.convert.text.YamlWriter;
+import dev.shardwright.cli.manifests.ManifestFiles;
+import dev.shardwright.cli.terminal.HelpOption;
+import dev.shardwright.cli.terminal.Printable;
+import dev.shardwright.cli.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -26,13 +30,8 @@ import picocli.CommandLine.Parameters;
             "Prints our resources for manifests of ECK, or of the Helm charts of Elastic and Bitnami.",
             "It needs no Kubernetes and changes nothing. Each field that has no counterpart is a warning."
         },
-        footer = {
-            "",
-            "For a chart: helm get manifest RELEASE | java -jar shardwright.jar convert -",
-            "See docs/convert.md"
-        },
-        usageHelpWidth = 110,
-        sortOptions = false)
+        footer = {"", "For a chart: helm get manifest RELEASE | kubectl shardwright convert -", "See docs/convert.md"},
+        customSynopsis = "kubectl shardwright convert FILE...")
 final class ConvertCommand implements Callable<Integer> {
     private static final int FAILED = 1;
 
@@ -104,6 +103,6 @@ final class ConvertCommand implements Callable<Integer> {
     }
 
     private void report(String line) {
-        terminal.err().println("convert: " + RootCommand.oneLine(line));
+        terminal.err().println("convert: " + Printable.oneLine(line));
     }
 }

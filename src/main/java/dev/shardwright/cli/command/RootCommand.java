@@ -5,48 +5,73 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.shardwright.base.capacity.InvalidInputException;
 import dev.shardwright.base.version.Build;
 import dev.shardwright.cli.convert.source.InvalidManifestException;
+import dev.shardwright.cli.kubectl.ConnectionOptions;
+import dev.shardwright.cli.kubectl.KubectlCommand;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.Printable;
+import dev.shardwright.cli.terminal.Spelling;
+import dev.shardwright.cli.terminal.Terminal;
+import dev.shardwright.cli.terminal.TextTable;
+import dev.shardwright.cli.terminal.UnknownOption;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The commands of the jar. A command that throws {@link InvalidInputException} ends with one line and exit code 2. */
-@Command(
-        name = "shardwright",
-        customSynopsis = "java -jar shardwright.jar [COMMAND]",
-        description = "Without a command, the operator starts. Each command has its own --help.")
+/** Finds the command of a line, and runs it. A command that throws {@link InvalidInputException} ends with one line and exit code 2. */
 public final class RootCommand {
     public static final int INVALID_INPUT = 2;
 
-    @Mixin
-    HelpOption help;
-
-    @Option(names = "--version", versionHelp = true, description = "show the version and the commit")
-    boolean version;
+    private static final int SUMMARY_COLUMN = 16;
 
     private RootCommand() {}
 
-    /** Runs the command in the arguments, and returns its exit code. */
+    /** Runs the command in the arguments of the jar, and returns its exit code. */
     public static int run(List<String> arguments, Terminal terminal) {
-        CommandLine root = new CommandLine(new RootCommand());
-        root.getCommandSpec().version(Build.CURRENT.text());
-        return root.addSubcommand(PlanCommand.spec(terminal))
-                .addSubcommand(new ConvertCommand(terminal))
-                .addSubcommand(new TakeoverCommand(terminal))
-                .addSubcommand(new PreviewCommand(terminal))
-                // These settings reach only the commands that were added before.
-                .setExpandAtFiles(false)
+        return run(arguments, Computer.ofProcess(terminal), INVALID_INPUT);
+    }
+
+    /** The same for the plugin, where 2 is a result of status --exit-code, and so no answer to a mistyped command. */
+    public static int runPlugin(List<String> arguments, Computer computer) {
+        if (!arguments.isEmpty() && arguments.getFirst().equals("__complete")) {
+            new ShellCompletion(computer).print(arguments.subList(1, arguments.size()));
+            return 0;
+        }
+        return run(arguments, computer, KubectlCommand.FAILED);
+    }
+
+    private static int run(List<String> arguments, Computer computer, int unknownCommand) {
+        CommandWords line = CommandWords.of(arguments);
+        Optional<CommandName> name = line.command().flatMap(CommandName::of);
+        if (name.isPresent()) {
+            return run(name.get(), line.arguments(), computer);
+        }
+        Optional<String> unknown = line.command().or(line::unknownWithoutCommand);
+        if (unknown.isEmpty() || unknown.get().equals("--version")) {
+            computer.print(unknown.isEmpty() ? help() : Build.CURRENT.text());
+            return 0;
+        }
+        List<String> words =
+                Stream.of(CommandName.values()).map(CommandName::word).toList();
+        computer.warn("kubectl shardwright: unknown command '" + Printable.oneLine(unknown.get()) + "'."
+                + Spelling.suggestion(unknown.get(), words) + " See: kubectl shardwright --help");
+        return unknownCommand;
+    }
+
+    private static int run(CommandName name, List<String> arguments, Computer computer) {
+        Terminal terminal = computer.terminal();
+        return name.parser(computer)
                 .setOut(new PrintWriter(terminal.out(), true, UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, UTF_8))
                 .setExecutionStrategy(RootCommand::execute)
-                .setParameterExceptionHandler((error, all) -> refuse(error.getCommandLine(), problem(error), terminal))
+                .setParameterExceptionHandler((error, all) -> refuse(error, terminal))
                 .setExecutionExceptionHandler((error, command, parsed) -> {
                     if (error instanceof InvalidInputException || error instanceof InvalidManifestException) {
                         return refuse(command, error.getMessage(), terminal);
@@ -56,40 +81,64 @@ public final class RootCommand {
                 .execute(arguments.toArray(String[]::new));
     }
 
-    /** The library ignores unknown words if the line has --help. */
     private static int execute(ParseResult parsed) {
-        for (ParseResult part = parsed; part != null; part = part.subcommand()) {
-            if (!part.unmatched().isEmpty()) {
-                throw new UnmatchedArgumentException(part.commandSpec().commandLine(), part.unmatched());
+        CommandLine command = parsed.commandSpec().commandLine();
+        // The library ignores unknown words if the line has --help.
+        if (!parsed.unmatched().isEmpty()) {
+            throw new UnmatchedArgumentException(command, parsed.unmatched());
+        }
+        if (command.getCommand() instanceof KubectlCommand) {
+            // An empty variable in a script must not select the default, or make the next option a value.
+            for (OptionSpec option : parsed.matchedOptions()) {
+                if (option.arity().min() > 0
+                        && option.originalStringValues().stream()
+                                .anyMatch(value -> value.isEmpty() || value.startsWith("--"))) {
+                    throw new ParameterException(command, option.longestName() + " needs a value");
+                }
             }
         }
         return new RunLast().execute(parsed);
     }
 
-    private static String problem(ParameterException error) {
+    private static int refuse(ParameterException error, Terminal terminal) {
         CommandLine command = error.getCommandLine();
         List<String> unknown =
                 error instanceof UnmatchedArgumentException unmatched ? unmatched.getUnmatched() : List.of();
-        if (command.getParent() == null) {
-            return (unknown.isEmpty() ? "the command is missing" : "unknown command " + unknown.getFirst()) + ": see "
-                    + command.getSubcommands().keySet().stream()
-                            .map(name -> "'" + name + " --help'")
-                            .collect(Collectors.joining(", "))
-                    + ", or use no command to start the operator";
-        }
-        return unknown.isEmpty()
-                ? error.getMessage() + ": see " + command.getCommandName() + " --help"
-                : UnknownOption.problem(unknown.getFirst(), command.getCommandSpec());
+        return refuse(
+                command,
+                unknown.isEmpty()
+                        ? error.getMessage() + ": see " + command.getCommandName() + " --help"
+                        : UnknownOption.problem(unknown.getFirst(), command.getCommandSpec()),
+                terminal);
     }
 
     private static int refuse(CommandLine command, String problem, Terminal terminal) {
-        String prefix = command.getParent() == null ? "" : command.getCommandName() + ": ";
-        terminal.err().println(prefix + oneLine(problem));
-        return INVALID_INPUT;
+        terminal.err().println(command.getCommandName() + ": " + Printable.oneLine(problem));
+        return command.getCommand() instanceof KubectlCommand ? KubectlCommand.FAILED : INVALID_INPUT;
     }
 
-    /** A name from the input can contain line breaks, and characters that control the terminal. */
-    static String oneLine(String message) {
-        return message.replaceAll("\\R|\\p{Cc}", " ");
+    private static String help() {
+        StringBuilder help = new StringBuilder("Usage: kubectl shardwright COMMAND [NAME] [options]\n");
+        for (CommandName.Section section : CommandName.Section.values()) {
+            help.append('\n').append(section.title).append(":\n");
+            Stream.of(CommandName.values())
+                    .filter(command -> command.section == section)
+                    .forEach(command -> help.append(
+                            "  " + TextTable.padded(command.word(), SUMMARY_COLUMN) + command.summary + "\n"));
+        }
+        return help + """
+
+                NAME is an ElasticCluster. For another kind, write for example eskb/NAME or esrestore/NAME.
+                Begin with: kubectl shardwright status. For the options and examples of a command: kubectl shardwright COMMAND --help
+
+                Options of all commands except plan and convert, which use no Kubernetes:
+                """
+                + new CommandLine(CommandSpec.create()
+                                .addMixin("connection", CommandSpec.forAnnotatedObject(new ConnectionOptions())))
+                        .setUsageHelpLongOptionsMaxWidth(30)
+                        .setUsageHelpWidth(120)
+                        .getHelp()
+                        .optionList()
+                        .stripTrailing();
     }
 }

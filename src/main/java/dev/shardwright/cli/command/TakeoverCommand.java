@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.capacity.InvalidInputException;
 import dev.shardwright.cli.kubeconfig.Kubeconfig;
+import dev.shardwright.cli.kubectl.ConnectionOptions;
+import dev.shardwright.cli.manifests.ManifestFiles;
 import dev.shardwright.cli.takeover.TakeoverRequest;
 import dev.shardwright.cli.takeover.TakeoverRequest.Goal;
 import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
@@ -12,6 +14,9 @@ import dev.shardwright.cli.takeover.objects.CommandLines;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.PemBlocks;
 import dev.shardwright.cli.takeover.preflight.Choices;
+import dev.shardwright.cli.terminal.HelpOption;
+import dev.shardwright.cli.terminal.Terminal;
+import dev.shardwright.cli.terminal.TextFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +31,7 @@ import picocli.CommandLine.Option;
 /** The command {@code takeover}. */
 @Command(
         name = "takeover",
-        sortOptions = false,
+        customSynopsis = "kubectl shardwright takeover",
         description =
                 "Moves a running cluster of ECK, Elastic's chart or Bitnami's chart to the operator, with its volumes."
                         + " It uses your kubeconfig. You can kill it at any time and run it again.",
@@ -38,12 +43,6 @@ import picocli.CommandLine.Option;
             "3:stopped on the way: run it again"
         })
 final class TakeoverCommand implements Callable<Integer> {
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            description = "the namespace of the cluster; default: that of the context")
-    String namespace;
-
     @Option(names = "--source", paramLabel = "NAME", description = "the cluster, if the namespace has several")
     String source;
 
@@ -107,7 +106,7 @@ final class TakeoverCommand implements Callable<Integer> {
     String timeout = "30";
 
     @Mixin
-    KubeconfigOptions kubeconfig = new KubeconfigOptions();
+    ConnectionOptions kubeconfig = new ConnectionOptions();
 
     @Mixin
     HelpOption help;
@@ -127,8 +126,8 @@ final class TakeoverCommand implements Callable<Integer> {
         if (Stream.of(printResource, rollback, finish).filter(given -> given).count() > 1) {
             throw new InvalidInputException("use either --print-resource, --rollback or --finish");
         }
-        if (namespace != null && !namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
-            throw new InvalidInputException("--namespace: " + namespace + " is not the name of a namespace");
+        if (kubeconfig.namespace != null && !kubeconfig.namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+            throw new InvalidInputException("--namespace: " + kubeconfig.namespace + " is not the name of a namespace");
         }
         Optional<String> trust =
                 Optional.ofNullable(httpCa).map(name -> TextFile.read(name, 1).text());
@@ -155,10 +154,7 @@ final class TakeoverCommand implements Callable<Integer> {
         Goal goal = finish ? Goal.FINISH : rollback ? Goal.ROLLBACK : Goal.MOVE;
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
-            return new UserCluster(
-                            new Kubeconfig(
-                                    Optional.ofNullable(kubeconfig.file), Optional.ofNullable(kubeconfig.context)),
-                            Optional.ofNullable(namespace))
+            return new UserCluster(Kubeconfig.of(kubeconfig), Optional.ofNullable(kubeconfig.namespace))
                     .run(
                             new TakeoverRequest(
                                     Optional.ofNullable(source),
@@ -180,6 +176,7 @@ final class TakeoverCommand implements Callable<Integer> {
         List<String> connection = new ArrayList<>();
         addOption(connection, "--context", kubeconfig.context);
         addOption(connection, "--kubeconfig", kubeconfig.file);
+        addOption(connection, "--as", kubeconfig.user);
         List<String> options = new ArrayList<>();
         addOption(options, "--source", source);
         addOption(options, "--http-ca", httpCa);

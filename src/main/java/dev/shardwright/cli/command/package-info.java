@@ -1,8 +1,6 @@
 /**
- * The command line: options, help, exit codes, and the reading of files. It also has the output of the command plan,
- * whose calculation is in {@code base.capacity}.
+ * Finds the command of a line, and has the help and the completion. The options of convert and takeover are here too.
  *
- * <p>Begin at {@link RootCommand}, which calls {@link PlanCommand}, {@link ConvertCommand}, {@link PreviewCommand} or
- * {@link TakeoverCommand}.
+ * <p>Begin at {@link RootCommand}. {@link CommandName} lists all commands.
  */
 package dev.shardwright.cli.command;

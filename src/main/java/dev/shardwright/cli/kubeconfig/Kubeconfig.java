@@ -1,5 +1,6 @@
 package dev.shardwright.cli.kubeconfig;
 
+import dev.shardwright.cli.kubectl.ConnectionOptions;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -10,8 +11,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The Kubernetes cluster that a command uses with the user's rights, as the options --kubeconfig and --context name it. */
-public record Kubeconfig(Optional<Path> file, Optional<String> context) {
+/** The Kubernetes cluster that a command uses with the user's rights, as the options --kubeconfig, --context and --as name it. */
+public record Kubeconfig(Optional<Path> file, Optional<String> context, Optional<String> user) {
+    public static Kubeconfig of(ConnectionOptions given) {
+        return new Kubeconfig(
+                Optional.ofNullable(given.file), Optional.ofNullable(given.context), Optional.ofNullable(given.user));
+    }
     /**
      * Returns a client that the caller must close. It sends nothing yet.
      *
@@ -29,6 +34,7 @@ public record Kubeconfig(Optional<Path> file, Optional<String> context) {
         if (used.isEmpty() && (file.isPresent() || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
             throw new InvalidException("no kubeconfig has a current context: use --kubeconfig or --context");
         }
+        user.ifPresent(config::setImpersonateUsername);
         config.setRequestRetryBackoffLimit(2);
         config.setUserAgent("shardwright-" + command);
         return new KubernetesClientBuilder()

@@ -8,7 +8,7 @@ import dev.shardwright.base.kubernetes.references.Reference;
 import dev.shardwright.base.kubernetes.references.Reference.Use;
 import dev.shardwright.base.kubernetes.references.ReferenceFields;
 import dev.shardwright.cli.preview.schema.Kinds;
-import dev.shardwright.cli.preview.schema.Spelling;
+import dev.shardwright.cli.terminal.Spelling;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -121,7 +121,7 @@ record RestoreRun(
                 RestoreFactsReader.repositories(cluster));
         return new Checked(facts, result)
                 .with(result.obstacles().stream()
-                        .map(why -> new Obstacle(why.reason(), policy().describe(why)))
+                        .map(why -> why.worded(policy().describe(why)))
                         .toList());
     }
 

@@ -258,7 +258,7 @@ class ConsoleTest extends InBrowser {
                 .asText();
         try (Stream<Path> crds = Files.list(Path.of("deploy/crds"))) {
             assertThat(kinds.split(" ", -1))
-                    .as("KINDS in deploy/console/kubernetes.js")
+                    .as("KINDS in src/main/resources/dev/shardwright/command-line/console/kubernetes.js")
                     .containsExactlyInAnyOrderElementsOf(
                             crds.map(crd -> crd.getFileName().toString())
                                     .filter(name -> name.endsWith(".shardwright.dev.yaml"))
@@ -276,7 +276,7 @@ class ConsoleTest extends InBrowser {
             for (Path crd : crds) {
                 JsonNode names = new YAMLMapper().readTree(crd.toFile()).at("/spec/names");
                 assertThat(known.path(names.at("/shortNames/0").asText()))
-                        .as("SHORT_NAMES in deploy/console/kubernetes.js")
+                        .as("SHORT_NAMES in src/main/resources/dev/shardwright/command-line/console/kubernetes.js")
                         .isEqualTo(names.path("kind"));
             }
         }
@@ -295,24 +295,29 @@ class ConsoleTest extends InBrowser {
     }
 
     @Test
-    void kubectlOnlyReadsWhatThePageShows() throws Exception {
+    void onlyTheLinkOpensItAndOnlyForWhatThePageShows() throws Exception {
         String address = console("-n", "shop").replaceFirst("\\?.*", "");
-        assertThat(address).startsWith("http://127.0.0.1:");
-        assertThat(status("GET", address + "k8s/api/v1/namespaces/shop/pods")).isEqualTo(200);
+        String host = address.replaceFirst("[0-9a-f]{32}/$", "");
+        String pods = "data/pods?namespace=shop&name=search";
+
+        assertThat(host).matches("http://127.0.0.1:\\d+/");
+        assertThat(status("GET", address + pods)).isEqualTo(200);
+        for (String path :
+                List.of("", "main.js", pods, "0".repeat(32) + "/" + pods, "k8s/api/v1/namespaces/shop/pods")) {
+            assertThat(status("GET", host + path)).as(path).isEqualTo(403);
+        }
         for (String path : List.of(
-                "api/v1/secrets",
-                "api/v1/namespaces/shop/secrets/search-elastic-user",
-                "api/v1/namespaces/shop/pods/search-data-0/exec?command=id",
-                "api/v1/namespaces/shop/pods/search-data-0/log",
-                "api/v1/namespaces/shop/services/https:search-http:9200/proxy/",
-                "apis/shardwright.dev/v1alpha1/..%2f..%2f..%2fapi/v1/secrets",
-                "api/v1/namespaces/shop%2fsecrets%2fx/pods/../../secrets")) {
-            assertThat(status("GET", address + "k8s/" + path)).as(path).isIn(403, 404);
+                "k8s/api/v1/namespaces/shop/pods",
+                "data/pods?namespace=shop",
+                "data/secrets?namespace=shop&name=search-elastic-user",
+                "data/pods/search-data-0/log?namespace=shop&name=search",
+                "data/elasticclusters?namespace=shop&name=../../../../../api/v1/secrets",
+                "data/events?namespace=shop%2fsecrets%2fx",
+                "..%2freported-fields.txt")) {
+            assertThat(status("GET", address + path)).as(path).isEqualTo(404);
         }
         for (String method : List.of("POST", "PUT", "PATCH", "DELETE")) {
-            assertThat(status(
-                            method,
-                            address + "k8s/apis/shardwright.dev/v1alpha1/namespaces/shop/elasticclusters/search"))
+            assertThat(status(method, address + "data/elasticclusters?namespace=shop&name=search"))
                     .as(method)
                     .isEqualTo(403);
         }
@@ -322,7 +327,7 @@ class ConsoleTest extends InBrowser {
     void theLastStateStaysWhenKubectlEnds() throws IOException {
         browser.open(console("-n", "payments"));
         browser.await("ledger");
-        end(consoles.getFirst());
+        endKubectl();
         refresh();
         browser.await("run kubectl shardwright console again. You see the state of 09:41");
         assertThat(browser.text()).contains("ledger");

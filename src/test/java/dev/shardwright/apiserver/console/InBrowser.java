@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.apiserver.plugin.PluginRun;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +43,7 @@ abstract class InBrowser {
 
     private static final Instant NOW = Instant.parse("2026-03-12T09:41:00Z");
 
-    final List<Process> consoles = new ArrayList<>();
+    private final List<CompletableFuture<Void>> consoles = new ArrayList<>();
     Browser browser;
 
     private Path kubeconfig;
@@ -67,8 +73,7 @@ abstract class InBrowser {
     @AfterEach
     void endConsoles() {
         show(1280, 800, "light");
-        consoles.forEach(InBrowser::end);
-        consoles.clear();
+        endKubectl();
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -141,9 +146,17 @@ abstract class InBrowser {
         ProcessBuilder builder = SERVER.pluginCommand(folder, command.toArray(String[]::new));
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
         builder.environment().keySet().removeAll(List.of("DISPLAY", "WAYLAND_DISPLAY"));
-        Process process = builder.redirectErrorStream(true).start();
-        consoles.add(process);
-        BufferedReader output = process.inputReader(UTF_8);
+        Pipe pipe = Pipe.open();
+        consoles.add(CompletableFuture.runAsync(
+                () -> {
+                    try (OutputStream printed = Channels.newOutputStream(pipe.sink())) {
+                        PluginRun.exitCode(builder, printed);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                work -> new Thread(work).start()));
+        BufferedReader output = new BufferedReader(Channels.newReader(pipe.source(), UTF_8));
         List<String> lines = new ArrayList<>();
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             lines.add(line);
@@ -155,11 +168,13 @@ abstract class InBrowser {
     }
 
     /** Ends kubectl, and waits until the plugin has cleaned up. */
-    static void end(Process console) {
-        console.descendants()
-                .filter(child -> child.info().command().orElse("").endsWith("/kubectl"))
+    void endKubectl() {
+        ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains("--unix-socket=" + folder + "/"))
                 .forEach(ProcessHandle::destroy);
-        console.onExit().join();
+        consoles.forEach(CompletableFuture::join);
+        consoles.clear();
     }
 
     /** The visible text of a row. The name is namespace/name for a resource, or the name of a node. */

@@ -44,7 +44,7 @@ class RecipesTest {
     @Test
     void eachCommandInTheAdviceExists() throws IOException {
         List<String> commands = Pattern.compile("kubectl .*?-n <namespace>")
-                .matcher(Files.readString(Path.of("deploy/plugin/advice.txt")))
+                .matcher(Files.readString(Path.of("src/main/resources/dev/shardwright/command-line/advice.txt")))
                 .results()
                 .map(MatchResult::group)
                 .distinct()

@@ -69,7 +69,7 @@ class BackupCommandTest {
     private List<String> paste(String output) {
         return output.lines()
                 .filter(line -> line.startsWith("  kubectl "))
-                .map(line -> succeeds(Kubectl.run(user.command().command("bash", "-c", line))))
+                .map(line -> succeeds(user.paste(line)))
                 .toList();
     }
 

@@ -1,26 +1,56 @@
 package dev.shardwright.apiserver.plugin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.shardwright.apiserver.Kubectl;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The kubectl plugin as users install it. The first use in a JVM builds it from the current sources. */
+/**
+ * The launcher of the kubectl plugin, with the classes and the Java of the tests in place of the files of its archive. So it needs no
+ * build. Each start takes about a second: where the process is not the subject, use {@link PluginRun}.
+ */
 public final class BuiltPlugin {
-    private static final Path PROGRAM =
-            Path.of("target/plugin/kubectl-shardwright").toAbsolutePath();
-
-    private static boolean built;
+    private static Path program;
 
     private BuiltPlugin() {}
 
     /** The program for the completion is in the same folder. */
     public static synchronized Path program() {
-        if (!built) {
-            Kubectl build = Kubectl.run(new ProcessBuilder("deploy/plugin/build"));
-            assertThat(build.exitCode()).as(build.output()).isZero();
-            built = true;
+        if (program == null) {
+            try {
+                // Several JVMs can run tests at the same time.
+                program = install(Files.createTempDirectory(
+                        Files.createDirectories(Path.of("target/test-plugin").toAbsolutePath()), ""));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
-        return PROGRAM;
+        return program;
+    }
+
+    private static Path install(Path folder) throws IOException {
+        for (String script : List.of("kubectl-shardwright", "kubectl_complete-shardwright")) {
+            Files.copy(Path.of("deploy/plugin", script), folder.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Path java = Files.createDirectories(folder.resolve("runtime/bin")).resolve("java");
+        Files.createSymbolicLink(java, Path.of(System.getProperty("java.home"), "bin", "java"));
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes()
+                .put(
+                        Attributes.Name.CLASS_PATH,
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        new JarOutputStream(Files.newOutputStream(folder.resolve("shardwright.jar")), manifest).close();
+        return folder.resolve("kubectl-shardwright");
     }
 }

@@ -1,38 +1,42 @@
 package dev.shardwright.apiserver.plugin;
 
-import static dev.shardwright.apiserver.plugin.PluginUser.CLUSTER_SPEC;
-import static dev.shardwright.apiserver.plugin.PluginUser.conditions;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code es} gives to curl, and what it makes of the answer. A stand-in for curl records the request. */
+/** What {@code es} sends, and what it makes of the answer. */
 class EsCommandTest {
     @TempDir
     private Path folder;
 
     private PluginUser user;
+    private ForwardedServer server;
 
     @BeforeEach
-    void newNamespace() {
+    void newNamespace() throws IOException {
         user = new PluginUser(folder);
-        user.withStatus("ElasticCluster", "es", "{http: {tls: {disabled: true}}, " + CLUSTER_SPEC.substring(1), "");
-        user.create("apiVersion: v1\nkind: Secret\nmetadata: {name: es-elastic-user}\nstringData: {password: s3cret}");
-        user.standIn("kubectl", """
-                echo "$*" >>arguments
-                if [[ $* == *port-forward* ]]; then echo 'Forwarding from 127.0.0.1:1234 -> 9200'; else real "$@"; fi
-                """);
-        answer(200, "{}");
+        server = new ForwardedServer(user, "");
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
     }
 
     @ParameterizedTest
@@ -44,24 +48,31 @@ class EsCommandTest {
             GET        | /100%/_doc/a%2Fb      | GET  | /100%25/_doc/a%2Fb
             GET        | @host/{a,b}[1]`x`     | GET  | /@host/%7Ba,b%7D%5B1%5D%60x%60
             """)
-    void aRequestIsTakenAsPeopleTypeIt(String first, String second, String method, String path) throws IOException {
-        // Java encodes arguments by the locale, so the shell reads them from a file.
-        Files.writeString(folder.resolve("typed"), first + "\n" + (second == null ? "" : second + "\n"));
-        ProcessBuilder es = user.command("es", "es");
-        es.command()
-                .addAll(
-                        0,
-                        List.of(
-                                "bash",
-                                "-c",
-                                "while IFS= read -r word; do set -- \"$@\" \"$word\"; done <typed; \"$@\"",
-                                "-"));
+    void aRequestIsTakenAsPeopleTypeIt(String first, String second, String method, String path) {
+        assertThat(second == null ? user.run("es", "es", first) : user.run("es", "es", first, second))
+                .isEqualTo(new Kubectl(0, "{}\n"));
+
+        assertThat(server.requests).singleElement().satisfies(request -> {
+            assertThat(request.line()).isEqualTo(method + " " + path);
+            assertThat(request.login())
+                    .isEqualTo("Basic " + Base64.getEncoder().encodeToString("elastic:s3cret".getBytes(UTF_8)));
+            assertThat(request.body()).isEmpty();
+        });
+    }
+
+    @Test
+    void theLauncherKeepsTheCharactersOfAnArgumentInEachLocale() {
+        ProcessBuilder es = user.command()
+                .command(
+                        "bash",
+                        "-c",
+                        "\"$0\" es es GET $'/caf\\xc3\\xa9' -n $1",
+                        BuiltPlugin.program().toString(),
+                        user.namespace());
+        es.environment().put("LC_ALL", "C");
 
         assertThat(Kubectl.run(es)).isEqualTo(new Kubectl(0, "{}\n"));
-        assertThat(Files.readString(folder.resolve("arguments")))
-                .contains("--request " + method + " ")
-                .endsWith(" http://localhost:1234" + path + "\n")
-                .doesNotContain("s3cret", "--data");
+        assertThat(server.requests.getFirst().line()).isEqualTo("GET /caf%C3%A9");
     }
 
     @Test
@@ -70,24 +81,28 @@ class EsCommandTest {
         Path file = Files.writeString(folder.resolve("my body"), body);
 
         for (String given : List.of(body, "@my body", "-")) {
-            Kubectl.run(user.command("es", "es", "PUT", "/a", given).redirectInput(file.toFile()));
-
-            assertThat(Files.readString(folder.resolve("sent"))).isEqualTo(body);
-            Files.delete(folder.resolve("sent"));
+            PluginRun.of(user.command("es", "es", "GET", "/a", given).redirectInput(file.toFile()));
         }
+
+        assertThat(server.requests)
+                .map(request -> request.line() + " " + request.text())
+                .containsExactlyElementsOf(Collections.nCopies(3, "GET /a " + body));
         assertThat(Files.readString(folder.resolve("arguments"))).doesNotContain("n3w", "s3cret");
         assertThat(folder).isDirectoryNotContaining("glob:**/shardwright.*");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /a       | 404 | {"error":"no such index"} | 1
-            /a/_bulk | 200 | {"errors":true}           | 1
-            /_bulk   | 200 | {"errors":false}          | 0
-            /a/_doc  | 201 | {"errors":true}           | 0
+            /a                               | 404 | {"error":"no such index"}                      | 1
+            /a/_bulk                         | 200 | {"errors":true}                                | 1
+            /_bulk/                          | 200 | {"errors":true}                                | 1
+            /_bulk?filter_path=items.*.error | 200 | {"items":[{"index":{"error":{"type":"x"}}}]}   | 1
+            /a/_reload_search_analyzers      | 200 | {"_shards":{"successful":1,"failed":1}}        | 1
+            /_bulk                           | 200 | {"errors":false}                               | 0
+            /a/_doc                          | 201 | {"errors":true}                                | 0
             """)
     void aRefusalIsPrintedAndIsNoSuccess(String path, int status, String body, int exitCode) {
-        answer(status, body);
+        server.answer(status, body);
 
         Kubectl es = user.run("es", "es", "POST", path, "{}");
 
@@ -96,15 +111,43 @@ class EsCommandTest {
     }
 
     @Test
-    void aFileFromWindowsKeepsItsBytesAndABulkRequestGetsItsLastLineEnd() throws IOException {
-        byte[] body = "\ufeff{}\r\n".getBytes(StandardCharsets.UTF_16LE);
-        Files.write(folder.resolve("body.json"), body);
+    void aRequestWithoutAnAnswerIsNotRepeated() {
+        server.answer(0, "");
+
+        Kubectl es = user.run("es", "es", "POST", "/a/_doc", "{}");
+
+        assertThat(es.output()).contains("It is not known whether it has run the request");
+        assertThat(es.exitCode()).isOne();
+        assertThat(server.requests).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileFromWindowsIsSentAsUtf8WithoutItsMark(String charset) throws IOException {
+        String body = "{\"name\": \"Zoë \uFFFD\"}\r\n";
+        Files.write(folder.resolve("body.json"), ("\ufeff" + body).getBytes(Charset.forName(charset)));
 
         user.run("es", "es", "PUT", "/a", "@body.json");
-        assertThat(folder.resolve("sent")).hasBinaryContent(body);
 
+        assertThat(server.requests.getFirst().body()).isEqualTo(body.getBytes(UTF_8));
+    }
+
+    @Test
+    void aFileInAnotherEncodingIsNotSent() throws IOException {
+        Files.write(folder.resolve("body.json"), "{\n\"name\": \"Zoë\"}".getBytes(StandardCharsets.ISO_8859_1));
+
+        Kubectl es = user.run("es", "es", "PUT", "/a", "@body.json");
+
+        assertThat(es.output()).contains("body.json: line 2 is not UTF-8");
+        assertThat(es.exitCode()).isOne();
+        assertThat(server.requests).isEmpty();
+    }
+
+    @Test
+    void aBulkRequestGetsItsLastLineEnd() {
         user.run("es", "es", "POST", "/_bulk?refresh", "{}\n{}");
-        assertThat(Files.readString(folder.resolve("sent"))).isEqualTo("{}\n{}\n");
+
+        assertThat(server.requests.getFirst().text()).isEqualTo("{}\n{}\n");
     }
 
     @Test
@@ -113,7 +156,7 @@ class EsCommandTest {
             assertThat(user.run("es", "es", "POST", "/a/_update_by_query", body).output())
                     .contains("the body is empty");
         }
-        assertThat(folder.resolve("sent")).doesNotExist();
+        assertThat(server.requests).isEmpty();
     }
 
     @Test
@@ -123,30 +166,22 @@ class EsCommandTest {
         assertThat(user.run("es", "es", "DELETE", "").output()).contains("the path is empty");
         assertThat(user.run("es", "es", "GET", "https://localhost:9200/a").output())
                 .contains("without the address");
-        assertThat(user.run("es", "es", "PUT", "/a", "@none").output()).contains("the file none cannot be read");
+        assertThat(user.run("es", "es", "PUT", "/a", "@none").output()).contains("there is no file none");
         assertThat(user.run("es", "es", "DELETE", "/a", "--dry-run").output()).contains("unknown option --dry-run");
+        assertThat(user.run("es", "es", "DELETE", "/a", "--context", "").output())
+                .contains("--context needs a value");
         assertThat(folder.resolve("arguments")).doesNotExist();
     }
 
     @Test
     void aStoppedClusterIsNamedAsTheCause() {
-        user.withStatus("ElasticCluster", "off", CLUSTER_SPEC, conditions("Ready False Hibernated stopped"));
+        user.withStatus(
+                "ElasticCluster",
+                "off",
+                PluginUser.CLUSTER_SPEC,
+                PluginUser.conditions("Ready False Hibernated stopped"));
 
         assertThat(user.run("es", "off", "GET", "/").output())
                 .contains("off is stopped. To start it: kubectl shardwright start off");
-    }
-
-    private void answer(int status, String body) {
-        user.standIn("curl", """
-                echo "$*" >>arguments
-                while [ $# -gt 0 ]; do
-                    case $1 in
-                    -o) printf %%s '%s' >"$2" ;;
-                    --data-binary) cp "${2#@}" sent ;;
-                    esac
-                    shift
-                done
-                printf %d
-                """.formatted(body, status));
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver.plugin;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -112,7 +112,7 @@ class KubectlPluginTest {
         plugin("report", "es");
 
         assertThat(new YAMLMapper()
-                        .readTree(PluginReport.in(folder).get("resources.yaml"))
+                        .readTree(PluginReport.in(folder).get("resources.yaml").getBytes(ISO_8859_1))
                         .at("/items/0/status/recovery/message")
                         .asText())
                 .isEqualTo("a\u0080\u0085\u007f\"\\ 주문");
@@ -283,7 +283,7 @@ class KubectlPluginTest {
         assertThat(plugin("status").output()).containsPattern("(?m)^shop +es ");
         assertThat(plugin("why", "esuser/shop").output()).contains("no writer", "What to do: create the role");
         assertThat(plugin("connect", "esuser/shop").output()).contains("needs a cluster or a Kibana");
-        assertThat(server.plugin(folder, "__complete", "shardwright", "why", "-n", namespace, "esuser/")
+        assertThat(server.plugin(folder, "shardwright", "__complete", "why", "-n", namespace, "esuser/")
                         .output())
                 .contains("esuser/shop\n");
     }
@@ -519,22 +519,37 @@ class KubectlPluginTest {
     }
 
     @Test
-    void consoleOpensTheBrowserOfADesktop() throws IOException {
+    void consoleOpensTheBrowserOfADesktopWithoutItsKeyInAnArgument() throws IOException {
         useKubectl("""
                 #!/bin/bash
-                [ "$1" = proxy ] || [ "$2" = proxy ] || PATH=${PATH#*:} exec kubectl "$@"
-                echo "Starting to serve on 127.0.0.1:1234"
+                [ "$2" = proxy ] || PATH=${PATH#*:} exec kubectl "$@"
+                echo "Starting to serve on a socket"
+                cat browser >opened
                 """);
-        Path browser =
-                Files.writeString(folder.resolve("xdg-open"), "#!/bin/sh\necho \"$1\" >\"$(dirname \"$0\")/opened\"");
+        assertThat(Kubectl.run(new ProcessBuilder(
+                                "mkfifo", folder.resolve("browser").toString()))
+                        .exitCode())
+                .isZero();
+        Path browser = Files.writeString(folder.resolve("xdg-open"), "#!/bin/sh\necho \"$1\" | cat - \"$1\" >browser");
         assertThat(browser.toFile().setExecutable(true)).isTrue();
         create(CLUSTER.formatted("es"));
         ProcessBuilder console = server.pluginCommand(folder, "shardwright", "console", "es", "-n", namespace);
         console.environment().put("DISPLAY", ":0");
 
-        String address = "http://127.0.0.1:1234/?namespace=%1$s#/elasticclusters/%1$s/es\n".formatted(namespace);
-        assertThat(Kubectl.run(console).output()).contains(address);
-        assertThat(folder.resolve("opened")).hasContent(address);
+        String link = PluginRun.of(console)
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("  http"))
+                .findFirst()
+                .orElseThrow()
+                .strip();
+
+        assertThat(link)
+                .matches("http://127.0.0.1:\\d+/[0-9a-f]{32}/[?]namespace=%1$s#/elasticclusters/%1$s/es"
+                        .formatted(namespace));
+        List<String> opened = Files.readAllLines(folder.resolve("opened"));
+        assertThat(opened.getFirst()).startsWith(folder + "/shardwright.").doesNotContain("http");
+        assertThat(opened.getLast()).contains("url=" + link);
         assertThat(leftovers()).isEmpty();
     }
 
@@ -542,7 +557,7 @@ class KubectlPluginTest {
     void consoleNeedsAFreePort() throws IOException {
         try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(plugin("console", "--port=" + used.getLocalPort()).output())
-                    .contains("address already in use", "leave out --port");
+                    .contains("Address already in use", "leave out --port");
         }
     }
 
@@ -716,27 +731,6 @@ class KubectlPluginTest {
         assertThat(files.get("objects.yaml"))
                 .contains("key: password", "memory: 2Gi", "periodSeconds: 7", "args: (removed)", "phase: Pending");
         assertThat(files.get("operator/" + namespace + "/pods.yaml")).contains("image: example.org/operator");
-    }
-
-    @Test
-    void theSourceWorksInACheckoutAndSaysWhatItLacksElsewhere() throws IOException {
-        cluster("es", """
-                conditions:
-                - {type: Ready, status: "False", reason: Overloaded, message: too much, lastTransitionTime: "2026-01-01T00:00:00Z"}
-                """);
-        Path source = Path.of("deploy/plugin/kubectl-shardwright").toAbsolutePath();
-        Path installed = Files.createSymbolicLink(folder.resolve("kubectl-shardwright"), source);
-        assertThat(plugin("why", "es").output())
-                .contains("What to do: reduce the load")
-                .doesNotContain("make plugin");
-
-        Files.delete(installed);
-        Files.copy(source, installed, StandardCopyOption.COPY_ATTRIBUTES);
-
-        Kubectl why = plugin("why", "es");
-        assertThat(why.output()).contains("lacks the other files", "make plugin");
-        assertThat(why.exitCode()).isOne();
-        assertThat(leftovers()).isEmpty();
     }
 
     @Test

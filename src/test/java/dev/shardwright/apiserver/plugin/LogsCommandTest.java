@@ -4,7 +4,6 @@ import static dev.shardwright.apiserver.plugin.PluginUser.CLUSTER_SPEC;
 import static dev.shardwright.apiserver.plugin.PluginUser.ago;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,11 +133,7 @@ class LogsCommandTest {
 
     @Test
     void podsAreCompleted() {
-        assertThat(Kubectl.run(ApiServer.shared()
-                                .pluginCommand(
-                                        folder, "__complete", "shardwright", "logs", "-n", user.namespace(), "es", ""))
-                        .output())
-                .contains("es-node-0\nes-node-1\n:4");
+        assertThat(user.complete("logs", "-n", user.namespace(), "es", "")).contains("es-node-0\nes-node-1\n:4");
     }
 
     private static String restarted(Duration before) {

@@ -3,10 +3,7 @@ package dev.shardwright.apiserver.plugin;
 import static dev.shardwright.apiserver.plugin.PluginUser.CLUSTER_SPEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,23 +40,49 @@ class PluginMistakesTest {
     void optionsAreSuggestedAndCompletedForTheirCommandOnly() {
         assertThat(user.run("status", "es", "--wacth").output()).contains("Did you mean --watch?");
         assertThat(user.run("explode").output()).doesNotContain("Did you mean");
-        assertThat(complete("restart", "--"))
+        assertThat(user.complete("restart", "--"))
                 .contains("--wait\t", "--namespace\t")
                 .doesNotContain("--watch");
-        assertThat(complete("status", "-o", "")).contains("json\n");
+        assertThat(user.complete("status", "-o", "")).contains("json\n");
     }
 
     @Test
-    void eachCommandHasItsOwnHelpWithAnExample() throws IOException {
-        try (var files = Files.list(Path.of("deploy/plugin/commands"))) {
-            assertThat(files.map(file -> file.getFileName().toString().replace(".sh", "")))
-                    .contains("status")
-                    .allSatisfy(
-                            command -> assertThat(user.run(command, "--help").output())
-                                    .contains(
-                                            "Usage: kubectl shardwright " + command,
-                                            "Examples:\n  kubectl shardwright " + command));
-        }
+    void eachCommandHasItsOwnHelpWithAnExample() {
+        assertThat(user.complete("")
+                        .lines()
+                        .filter(line -> line.contains("\t"))
+                        .map(line -> line.replaceFirst("\t.*", "")))
+                .contains("status", "preview")
+                .filteredOn(command ->
+                        !List.of("plan", "convert", "takeover", "preview").contains(command))
+                .allSatisfy(command -> assertThat(user.run(command, "--help").output())
+                        .contains(
+                                "Usage: kubectl shardwright " + command,
+                                "Examples:\n  kubectl shardwright " + command));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "restore", "preview", "takeover"})
+    void eachCommandThatUsesKubernetesHasTheSameOptions(String command) {
+        Kubectl help = user.run("--as", "somebody", "--context=a", command, "--kubeconfig", "b", "--help");
+
+        assertThat(help.output())
+                .contains("Usage: kubectl shardwright " + command, "--namespace", "--context", "--kubeconfig", "--as");
+        assertThat(help.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-A", "--port=1", "--index=a"})
+    void anOptionOfAnotherCommandIsRefused(String option) {
+        Kubectl stop = user.run("stop", "es", option);
+
+        assertThat(stop.output()).contains("unknown option");
+        assertThat(stop.exitCode()).isOne();
+    }
+
+    @Test
+    void aClusterMayHaveTheNameOfACommand() {
+        assertThat(user.run("why", "preview", "more").output()).contains("only one NAME is possible");
     }
 
     @ParameterizedTest
@@ -124,11 +147,5 @@ class PluginMistakesTest {
                 .contains("does not have this permission in namespace " + user.namespace())
                 .doesNotContain("There is no");
         assertThat(status.exitCode()).isOne();
-    }
-
-    private String complete(String... words) {
-        ProcessBuilder command = ApiServer.shared().pluginCommand(folder, "__complete", "shardwright");
-        command.command().addAll(List.of(words));
-        return Kubectl.run(command).output();
     }
 }

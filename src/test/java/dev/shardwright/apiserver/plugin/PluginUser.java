@@ -43,7 +43,23 @@ final class PluginUser {
 
     /** Runs {@code kubectl shardwright} in the namespace, unless the arguments name another one. */
     Kubectl run(String... arguments) {
-        return Kubectl.run(command(arguments));
+        return PluginRun.of(command(arguments));
+    }
+
+    /** Runs a printed command with the words that a shell reads in it. */
+    Kubectl paste(String line) {
+        String printed = Kubectl.run(new ProcessBuilder("bash", "-c", "kubectl() { printf '%s\\0' \"$@\"; }\n" + line))
+                .output();
+        return server.plugin(folder, printed.substring(0, printed.length() - 1).split("\0", -1));
+    }
+
+    /** What kubectl's completion gets for these words. */
+    String complete(String... words) {
+        return server.plugin(
+                        folder,
+                        Stream.concat(Stream.of("shardwright", "__complete"), Stream.of(words))
+                                .toArray(String[]::new))
+                .output();
     }
 
     ProcessBuilder command(String... arguments) {
@@ -144,7 +160,7 @@ final class PluginUser {
     /** The plugin does not sleep, and gets the first status after a sleep again and again, without a request. */
     void withFastPolls() {
         standIn("kubectl", """
-                if [[ -e slept && $* == *template=resource* ]]; then
+                if [[ -e slept && $* == *' get elasticclusters'* ]]; then
                     [ -e frozen ] || real "$@" >frozen
                     exec cat frozen
                 fi

@@ -89,9 +89,9 @@ class PrintedRestoresTest {
     }
 
     @Test
-    void olderOperatorHasNoChoice() {
+    void statusWithoutAChoiceLeadsToTheManual() {
         assertThat(why(null))
-                .contains("4. Restore the index", "older than this plugin", "To write the Restore yourself")
+                .contains("4. Restore the index", "To write the Restore yourself")
                 .doesNotContain("No usable snapshot", "nothing to restore");
     }
 

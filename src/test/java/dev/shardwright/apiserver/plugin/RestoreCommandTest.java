@@ -6,14 +6,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreRefusal;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,19 +81,16 @@ class RestoreCommandTest {
                                         : STARTED + ended(true, "Verified", "7 documents"));
     }
 
-    private void indexExists(boolean canBeReplaced) {
-        otherAnswer = spec -> {
-            if (spec.rename() != null || (canBeReplaced && spec.conflict() != Conflict.Fail)) {
-                return Optional.empty();
-            }
-            String why = spec.conflict() == Conflict.Fail ? "orders exists. Set spec.rename" : whyNotReplaced();
-            return Optional.of(ended(false, "IndexConflict", why));
-        };
+    /** The operator refuses a plain restore, with these remedies. */
+    private void refusesWith(String cause, Remedy... remedies) {
+        otherAnswer = spec -> spec.rename() != null || spec.conflict() != Conflict.Fail
+                ? Optional.empty()
+                : Optional.of("refusal: " + Json.text(new RestoreRefusal(cause, List.of(remedies))) + "\n"
+                        + ended(false, "IndexConflict", "other words"));
     }
 
-    private String whyNotReplaced() {
-        return "orders cannot be replaced. Open it: kubectl shardwright es search POST /orders/_open -n %s. Then wait. To keep both: rename it"
-                .formatted(user.namespace());
+    private Remedy remedy(String description, String... words) {
+        return new Remedy(description, ClusterCommands.pluginWords(user.namespace(), List.of(words)));
     }
 
     private void afterTheCheck(String status) {
@@ -120,7 +123,7 @@ class RestoreCommandTest {
     }
 
     private RestoreSpec pasted(String command) {
-        Kubectl result = Kubectl.run(user.command().command("bash", "-c", command));
+        Kubectl result = user.paste(command);
         assertThat(result.exitCode()).as(result.output()).isZero();
         return restored().getLast();
     }
@@ -208,44 +211,57 @@ class RestoreCommandTest {
     }
 
     @Test
-    void existingIndexGetsTheCommandsThatWork() {
-        indexExists(true);
+    void refusalShowsTheRemediesOfTheOperatorAndTriesNone() {
+        refusesWith(
+                "orders exists",
+                remedy("To replace it", "restore", "search", "orders", "--replace"),
+                remedy("To keep both", "restore", "search", "--to", "it's $(id) *", "--", "o*", "-o\u001b"));
+
         Kubectl result = refused("restore", "search", "orders");
 
-        assertThat(result.output()).contains("nothing was restored: orders exists\n");
+        assertThat(operator.created).hasSize(1);
+        assertThat(result.output())
+                .contains("nothing was restored: orders exists\nTo replace it:\n  kubectl ")
+                .doesNotContain("other words", "\u001b");
         assertThat(commands(result)).hasSize(2);
         assertThat(pasted(commands(result).getFirst()).conflict()).isEqualTo(Conflict.Replace);
-        assertThat(pasted(commands(result).getLast()).rename().replacement()).isEqualTo("copy-orders");
-    }
-
-    @Test
-    void replacementIsNotOfferedIfTheOperatorRefusesIt() {
-        indexExists(false);
-        String context = user.kubectl("config", "current-context").strip();
-        Kubectl result = refused("restore", "search", "orders", "--context", context);
-
-        assertThat(result.output()).endsWith("""
-                orders cannot be replaced. Open it:
-                  kubectl shardwright es search POST /orders/_open -n %s --context=%s
-                Then wait
-                """.formatted(user.namespace(), context));
-        assertThat(commands(result)).singleElement().asString().contains("--to copy-orders");
-    }
-
-    @Test
-    void restoreThatAnAliasPreventsIsOfferedWithoutAliases() {
-        otherAnswer = spec -> spec.wantsAliases()
-                ? Optional.of(ended(false, "AliasConflict", "shop is the name of an index"))
-                : Optional.empty();
-
-        Kubectl result = refused("restore", "search", "orders");
-
-        assertThat(result.output()).contains("nothing was restored", "shop");
-        assertThat(restored()).isEmpty();
-        assertThat(pasted(commands(result).getFirst())).satisfies(spec -> {
-            assertThat(spec.includeAliases()).isFalse();
-            assertThat(spec.rename()).isNull();
+        assertThat(pasted(commands(result).getLast())).satisfies(spec -> {
+            assertThat(spec.rename().replacement()).isEqualTo("it's \\$(id) $1");
+            assertThat(spec.indices()).containsExactly("o*", "-o\u001b");
         });
+    }
+
+    @Test
+    void remedyStaysInTheContextOfTheUser() {
+        refusesWith("orders is closed", remedy("Open it", "es", "search", "POST", "/orders/_open"));
+        String context = user.kubectl("config", "current-context").strip();
+
+        assertThat(refused("restore", "search", "orders", "--context", context).output())
+                .endsWith("""
+                Open it:
+                  kubectl shardwright es search POST /orders/_open -n %s --context=%s
+                """.formatted(user.namespace(), context));
+    }
+
+    @Test
+    void dryRunPrintsOnlyTheRestoreToStandardOutputAndFailsIfTheOperatorRefusesIt() {
+        refusesWith("orders exists");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+        int exitCode = PluginRun.exitCode(
+                user.command("restore", "search", "orders", "--dry-run"),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8));
+
+        assertThat(exitCode).isOne();
+        assertThat(err.toString(UTF_8)).contains("the operator would refuse this Restore: orders exists");
+        assertThat(Serialization.unmarshal(out.toString(UTF_8), Restore.class)
+                        .getSpec()
+                        .dryRun())
+                .isFalse();
+        assertThat(restored()).isEmpty();
+        assertThat(remaining()).isEmpty();
     }
 
     @Test
@@ -254,8 +270,7 @@ class RestoreCommandTest {
         user.operatorSeenAt(Instant.now().minus(Duration.ofHours(1)), "pod-1", "build");
         afterTheCheck(STARTED + "percent: 28\n");
 
-        Kubectl result = Kubectl.run(user.command()
-                .command(BuiltPlugin.program().toString(), "restore", "search", "orders", "-n", user.namespace()));
+        Kubectl result = user.run("restore", "search", "orders");
 
         assertThat(result.output()).contains("the operator has not run for 60 minutes");
         assertThat(result.exitCode()).isOne();
@@ -287,9 +302,10 @@ class RestoreCommandTest {
     @Test
     void unansweredRestoreDoesNotStay() {
         operator.close();
-        user.standIn("kubectl", "case $* in *go-template=resource*) echo 'resource|1|' ;; *) real \"$@\" ;; esac");
-        Kubectl result = Kubectl.run(user.command()
-                .command(BuiltPlugin.program().toString(), "restore", "search", "orders", "-n", user.namespace()));
+        user.standIn(
+                "kubectl",
+                "case $* in *'get restores'*'-o json') echo '{\"metadata\": {\"generation\": 1}}' ;; *) real \"$@\" ;; esac");
+        Kubectl result = user.run("restore", "search", "orders");
 
         assertThat(result.output()).contains("nothing was restored: the operator has not reacted");
         assertThat(remaining()).isEmpty();
@@ -337,13 +353,8 @@ class RestoreCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"090m, PT90M, false", "24h, P1D, true", "7d, P7D, false"})
-    void ageCountsBackFromNow(String given, Duration age, boolean isMacOs) {
-        if (isMacOs) {
-            user.standIn(
-                    "date",
-                    "PATH=${PATH#*:}; case $2 in -d) exit 1 ;; -r) date -u -d \"@$3\" \"$4\" ;; *) date \"$@\" ;; esac");
-        }
+    @CsvSource({"090m, PT90M", "24h, P1D", "7d, P7D"})
+    void ageCountsBackFromNow(String given, Duration age) {
         Instant start = Instant.now().minusSeconds(1);
         Instant time =
                 Instant.parse(printed("orders", "--before", given).latest().before());
@@ -353,8 +364,9 @@ class RestoreCommandTest {
     @ParameterizedTest
     @CsvSource({
         "search, name the indices",
-        "search a b --to c, --to c-\\*",
+        "search a b --to c, --to 'c-*'",
         "search a --before yesterday, cannot read",
+        "search a --before 2026-02-30, cannot read",
         "search a --before 1d --snapshot s, leave one out",
         "search a --repository other, It has: backups"
     })

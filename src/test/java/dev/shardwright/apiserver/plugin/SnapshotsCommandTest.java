@@ -2,26 +2,22 @@ package dev.shardwright.apiserver.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.fakes.PrettyAnswer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of {@code snapshots}. A file stands in for the answer of Elasticsearch. */
+/** The table of {@code snapshots}. */
 class SnapshotsCommandTest {
-    private static final String TWO = PrettyAnswer.of("""
+    private static final String TWO = """
             {"snapshots": [
               {"snapshot": "s1", "indices": ["orders", ".ds-logs-1"], "data_streams": ["logs"], "state": "SUCCESS",
                "start_time": "2026-01-01T00:00:00.000Z", "end_time": "2026-01-01T00:01:00.000Z"},
-              {"snapshot": "s2", "indices": ["주문-😀", "a\\nb\\u2028", "state\\" : \\"FAILED"], "state": "SUCCESS"}]}""");
+              {"snapshot": "s2", "indices": ["주문-😀", "a\\nb\\u2028", "state\\" : \\"FAILED"], "state": "SUCCESS"}]}""";
 
-    private final Path folder;
     private final PluginUser user;
 
     SnapshotsCommandTest(@TempDir Path folder) {
-        this.folder = folder;
         this.user = new PluginUser(folder);
     }
 
@@ -48,7 +44,7 @@ class SnapshotsCommandTest {
 
     @Test
     void emptyRepositoryIsNoError() throws IOException {
-        assertThat(list("", PrettyAnswer.of("{}"))).isEqualTo("The repository has no snapshot.\n");
+        assertThat(list("", "{}")).isEqualTo("The repository has no snapshot.\n");
     }
 
     @Test
@@ -59,17 +55,10 @@ class SnapshotsCommandTest {
     }
 
     private String list(String status, String answer) throws IOException {
-        Files.writeString(folder.resolve("snapshots"), answer);
-        user.standIn("curl", "while [ \"$1\" != -o ]; do shift; done; cp snapshots \"$2\" && printf 200");
-        user.standIn("kubectl", """
-                case $* in
-                *port-forward*) echo "Forwarding from 127.0.0.1:9200 -> 9200" ;;
-                *) real "$@" ;;
-                esac""");
-        user.withStatus(
-                "ElasticCluster", "es", "{http: {tls: {disabled: true}}, " + PluginUser.CLUSTER_SPEC.substring(1), "");
-        user.create("apiVersion: v1\nkind: Secret\nmetadata: {name: es-elastic-user}\nstringData: {password: p}");
-        user.withStatus("SnapshotRepository", "b", "{clusterRef: {name: es}, fs: {location: /backups}}", status);
-        return user.run("snapshots", "b").output();
+        try (ForwardedServer server = new ForwardedServer(user, "")) {
+            server.answer(200, answer);
+            user.withStatus("SnapshotRepository", "b", "{clusterRef: {name: es}, fs: {location: /backups}}", status);
+            return user.run("snapshots", "b").output();
+        }
     }
 }

@@ -206,14 +206,35 @@ class StatusCommandTest {
     }
 
     @Test
-    void anEarlierOperatorNeverGivesHealthyAndStillGivesItsProblem() {
+    void aStatusWithoutAVerdictNeverGivesHealthy() {
         cluster(conditions("Ready True AllNodesReady all 3 nodes"));
-        assertUnknown("this release of the operator", "The cluster itself is ready: all 3 nodes");
 
+        assertUnknown("the status has no verdict", "Next: kubectl shardwright version");
+    }
+
+    @Test
+    void aCopyWithAReadOnlyRepositorySaysThatNoneOfItsWritesIsSaved() {
+        cluster("""
+                recovery: {state: Restored, message: restored from snapshot nightly-1}
+                recoveryPoint: {repository: original, outcome: Restores, snapshot: nightly-7, startedAt: '%s'}
+                """.formatted(ago(Duration.ofMinutes(3))));
         user.withStatus(
-                "ElasticCluster", "stuck", CLUSTER_SPEC, conditions("Stalled True WritesBlocked a disk is full"));
-        assertThat(user.run("status", "stuck").output())
-                .startsWith("stuck: NeedsAction: a disk is full\nNext: kubectl shardwright why stuck -n ");
+                "SnapshotRepository", "original", "{clusterRef: {name: es}, fs: {location: /a}, readOnly: true}", "");
+
+        assertThat(user.run("status", "es").output())
+                .contains(
+                        "costs all writes of this cluster, because esrepo/original is read-only",
+                        "Its data        restored from snapshot nightly-1")
+                .doesNotContain("the writes of the last");
+    }
+
+    @Test
+    void aProblemWithoutAReasonOrAMessageShowsNoPlaceholder() {
+        cluster("verdict: {state: Degraded, cause: a drill, problems: [{resource: essched/often}]}");
+
+        assertThat(user.run("status", "es").output() + user.run("why", "es").output())
+                .contains("\n  essched/often\n")
+                .doesNotContain("null", "no value");
     }
 
     @Test
@@ -229,7 +250,7 @@ class StatusCommandTest {
         assertThat(json.path("namespace").asText()).isEqualTo(user.namespace());
         assertThat(json.path("cause").asText()).isEqualTo("café \"a\" \\ $HOME");
         assertThat(json.path("command").asText())
-                .isEqualTo("kubectl shardwright --kubeconfig=" + folder + "/my\\ config why es -n shop");
+                .isEqualTo("kubectl shardwright '--kubeconfig=" + folder + "/my config' why es -n shop");
         assertThat(json.path("status")).isEqualTo(user.get("esc/es").path("status"));
         assertThat(status.exitCode()).isEqualTo(2);
     }
@@ -242,7 +263,6 @@ class StatusCommandTest {
                 case $(($(wc -l <slept))) in
                 2) real -n %1$s patch esc/es --subresource=status --type=merge -p 'status: {verdict: {state: Degraded}}' ;;
                 3) real -n %1$s delete esc/es ;;
-                4) kill $PPID ;;
                 esac >/dev/null
                 """.formatted(user.namespace()));
 

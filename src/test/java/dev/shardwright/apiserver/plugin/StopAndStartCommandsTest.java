@@ -155,7 +155,12 @@ class StopAndStartCommandsTest {
     @Test
     void ctrlCSaysHowToFollowTheWork() {
         cluster("", READY);
-        user.standIn("sleep", "kill -INT $PPID");
+        // The plugin waits when it reads the cluster after the change.
+        user.standIn("kubectl", """
+                [ ! -e patched ] || kill -INT $PPID
+                [[ $* != *patch* ]] || touch patched
+                real "$@"
+                """);
         ProcessBuilder stop = user.command("stop", "es");
         // A build that runs in the background ignores this signal, and so do its children.
         stop.command().addAll(0, List.of("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV"));

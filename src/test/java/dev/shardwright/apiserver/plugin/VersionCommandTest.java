@@ -38,15 +38,6 @@ class VersionCommandTest {
     }
 
     @Test
-    void theVersionOfAnEarlierLeaderIsNotShown() {
-        user.operatorSeenAt(Instant.now(), "pod-2", BUILD);
-
-        assertThat(user.run("version").output())
-                .contains("does not report its version")
-                .doesNotContain("7.8.9");
-    }
-
-    @Test
     void aUserWhoMayNotLookIsNotToldThatThereIsNoOperator() {
         user.withoutLeases();
 

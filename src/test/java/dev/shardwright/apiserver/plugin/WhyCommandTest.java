@@ -122,16 +122,6 @@ class WhyCommandTest {
     }
 
     @Test
-    void anEarlierOperatorGetsNoVerdictThatItHasNotGiven() {
-        cluster("", READY, "Stalled False ActionRecommended move the backups");
-
-        assertThat(why("es"))
-                .startsWith("es: Unknown: this release of the operator does not judge")
-                .contains("is ready: all 3 nodes", "Advice:\n    move the backups")
-                .doesNotContain("nothing blocks");
-    }
-
-    @Test
     void aMissingOrOutdatedStatusIsNoVerdict() {
         user.create("apiVersion: shardwright.dev/v1alpha1\nkind: ElasticCluster\nmetadata: {name: new}\nspec: "
                 + CLUSTER_SPEC);

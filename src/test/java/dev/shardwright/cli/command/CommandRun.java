@@ -2,6 +2,7 @@ package dev.shardwright.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.shardwright.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

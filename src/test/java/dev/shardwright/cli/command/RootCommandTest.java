@@ -19,8 +19,7 @@ class RootCommandTest {
         CommandRun run = CommandRun.of(words);
 
         assertThat(run.errors())
-                .startsWith("unknown command " + words[0] + ":")
-                .contains("'plan --help'", "'convert --help'")
+                .contains("unknown command '" + words[0] + "'", "--help")
                 .hasLineCount(1);
         assertThat(run.output()).isEmpty();
         assertThat(run.exitCode()).isEqualTo(2);

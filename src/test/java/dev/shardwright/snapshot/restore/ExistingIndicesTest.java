@@ -163,4 +163,30 @@ class ExistingIndicesTest {
 
         assertThat(refusal(world)).contains("--to restored-a-2 ");
     }
+
+    @Test
+    void theStatusHasTheCauseAloneAndEachWayAsWords() {
+        ReplaceWorld world = new ReplaceWorld(ONLY_A);
+        world.a.open = false;
+
+        refusal(world);
+
+        assertThat(world.status().refusal().cause()).isEqualTo("these indices already exist: a");
+        assertThat(world.status().refusal().remedies())
+                .map(remedy -> String.join("|", remedy.command()))
+                .containsExactly(
+                        "kubectl|shardwright|es|es|POST|/a/_open|-n|ns",
+                        "kubectl|shardwright|restore|es|a|--snapshot|s|--replace|-n|ns",
+                        "kubectl|shardwright|restore|es|a|--snapshot|s|--to|restored-a|-n|ns");
+    }
+
+    @Test
+    void forARedIndexTheFirstRemedyIsTheOneThatLosesNothing() {
+        ReplaceWorld world = new ReplaceWorld(ONLY_A, REPLACE);
+        world.a.shards.set(0, FakeIndex.Shard.LOST);
+
+        refusal(world);
+
+        assertThat(world.status().refusal().remedies().getFirst().command()).containsSequence("why", "es");
+    }
 }

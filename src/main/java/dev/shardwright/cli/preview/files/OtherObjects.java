@@ -9,7 +9,7 @@ import dev.shardwright.cli.preview.Placeholders;
 import dev.shardwright.cli.preview.ResourceId;
 import dev.shardwright.cli.preview.ResourceReport;
 import dev.shardwright.cli.preview.ResourceReport.Change;
-import dev.shardwright.cli.preview.schema.Spelling;
+import dev.shardwright.cli.terminal.Spelling;
 import java.util.List;
 import java.util.Set;
 

@@ -8,7 +8,6 @@ import dev.shardwright.cli.preview.PreviewFailedException;
 import dev.shardwright.cli.preview.ResourceReport;
 import dev.shardwright.cli.preview.schema.Kinds;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +29,9 @@ public final class LiveCluster implements Baseline, AutoCloseable {
     }
 
     /** @throws PreviewFailedException if the kubeconfig names no cluster to use */
-    public static LiveCluster connect(Optional<Path> kubeconfig, Optional<String> context, Optional<String> namespace) {
+    public static LiveCluster connect(Kubeconfig kubeconfig, Optional<String> namespace) {
         try {
-            KubernetesClient client =
-                    new Kubeconfig(kubeconfig, context).connect("preview", ClientJson.serialization());
+            KubernetesClient client = kubeconfig.connect("preview", ClientJson.serialization());
             return new LiveCluster(client, namespace.orElseGet(() -> Kubeconfig.defaultNamespace(client)));
         } catch (Kubeconfig.InvalidException e) {
             throw new PreviewFailedException(e.getMessage());

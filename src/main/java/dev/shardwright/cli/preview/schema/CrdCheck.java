@@ -3,6 +3,7 @@ package dev.shardwright.cli.preview.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.cli.terminal.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

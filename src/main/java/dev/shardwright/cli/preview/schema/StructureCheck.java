@@ -3,6 +3,7 @@ package dev.shardwright.cli.preview.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.InetAddresses;
 import com.google.re2j.Pattern;
+import dev.shardwright.cli.terminal.Spelling;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

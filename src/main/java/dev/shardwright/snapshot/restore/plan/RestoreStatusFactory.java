@@ -4,6 +4,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreRefusal;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
@@ -88,7 +89,16 @@ public final class RestoreStatusFactory {
 
     /** The restore has failed before anything was changed. */
     public RestoreStatus refused(Preflight preflight, Reason reason, String message) {
-        return with(end().preflight(preflight), "False", reason, beforeTheStart(message));
+        return refused(preflight, reason, message, refusalRule().of(reason, message));
+    }
+
+    private RestoreStatus refused(Preflight preflight, Reason reason, String message, RestoreRefusal refusal) {
+        RestoreStatusBuilder ended = end().preflight(preflight).refusal(RestoreUse.isOfUser(resource) ? refusal : null);
+        return with(ended, "False", reason, beforeTheStart(message));
+    }
+
+    private RestoreRefusalRule refusalRule() {
+        return new RestoreRefusalRule(resource.getSpec(), resource.getMetadata().getNamespace(), now);
     }
 
     /** The status after the preflight check: the Restore has finished, or the restore is about to start. */
@@ -97,7 +107,8 @@ public final class RestoreStatusFactory {
             return refused(
                     result.preflight(),
                     result.obstacles().getFirst().reason(),
-                    result.obstacles().stream().map(Obstacle::message).collect(Collectors.joining("; ")));
+                    result.obstacles().stream().map(Obstacle::message).collect(Collectors.joining("; ")),
+                    refusalRule().of(result.obstacles()));
         }
         return dryRun ? dryRun(result.preflight()) : aboutToStart(result.preflight(), result.record());
     }

@@ -145,7 +145,9 @@ public final class NameConflicts {
         return new Obstacle(
                 SnapshotReason.IndexConflict,
                 problem + RENAME + inPlace,
-                problem + ". Stop their writers, and copy the documents that you need. Then delete the data streams");
+                problem + ". Stop their writers, and copy the documents that you need. Then delete the data streams",
+                problem,
+                List.of());
     }
 
     /** An index or a data stream has the name, and cannot be overwritten. */

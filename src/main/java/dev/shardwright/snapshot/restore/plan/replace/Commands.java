@@ -1,9 +1,11 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Plural;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
@@ -11,14 +13,12 @@ import dev.shardwright.snapshot.restore.plan.select.LatestChoiceRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The commands in the messages about existing indices. The plugin does not reach an external cluster. */
 public record Commands(SnapshotLocation place, String namespace) {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:-]+");
-
     /** More names would make the message unreadable. */
     private static final int MOST_NAMES = 20;
 
@@ -28,7 +28,7 @@ public record Commands(SnapshotLocation place, String namespace) {
     }
 
     /** After a plain _latest it names no snapshot, so that the plugin asks if the newest one has lost documents. */
-    String restore(RestoreSpec refused, Collection<String> indices, String... options) {
+    List<String> restore(RestoreSpec refused, Collection<String> indices, String... options) {
         List<String> words = new ArrayList<>(indices);
         if (!LatestChoiceRule.WANTED.equals(refused.snapshot()) || refused.latest() != null) {
             words.addAll(List.of("--snapshot", place.snapshot()));
@@ -47,7 +47,27 @@ public record Commands(SnapshotLocation place, String namespace) {
 
     public String request(String method, String path, String... body) {
         Stream<String> words = Stream.concat(Stream.of(method, path), Stream.of(body));
-        return place.clusterRef() == null ? words.collect(Collectors.joining(" ")) : plugin("es", words);
+        return place.clusterRef() == null ? words.collect(Collectors.joining(" ")) : text(plugin("es", words));
+    }
+
+    /** The same as a remedy. For an external cluster it has no command, and its description has the request. */
+    Remedy remedy(String description, String method, String index, String action, String... body) {
+        if (place.clusterRef() == null) {
+            return new Remedy(description + ": " + index(method, index, action, body), List.of());
+        }
+        return new Remedy(
+                description,
+                plugin("es", Stream.concat(Stream.of(method, "/" + UrlText.of(index) + action), Stream.of(body))));
+    }
+
+    /** Empty for an external cluster. */
+    Optional<List<String>> why() {
+        return place.clusterRef() == null ? Optional.empty() : Optional.of(plugin("why", Stream.empty()));
+    }
+
+    /** A remedy as a sentence of a message. */
+    static String sentence(Remedy remedy) {
+        return remedy.description() + (remedy.command().isEmpty() ? "" : ": " + text(remedy.command()));
     }
 
     /** Several requests as one command, which ends at the first error. */
@@ -72,12 +92,14 @@ public record Commands(SnapshotLocation place, String namespace) {
                 + ". To delete that copy: " + index("DELETE", first.copy(), "");
     }
 
-    private String plugin(String command, Stream<String> words) {
-        return "kubectl shardwright " + command + " " + place.clusterRef().name() + " "
-                + words.map(Commands::quoted).collect(Collectors.joining(" ")) + " -n " + namespace;
+    private List<String> plugin(String command, Stream<String> words) {
+        return ClusterCommands.pluginWords(
+                namespace,
+                Stream.concat(Stream.of(command, place.clusterRef().name()), words)
+                        .toList());
     }
 
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static String text(List<String> command) {
+        return command.stream().map(ClusterCommands::quoted).collect(Collectors.joining(" "));
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Words the refusal of a Restore whose indices exist, with only those ways that work in this state. */
 public record ConflictAdvice(ReplaceCheck check) {
@@ -26,36 +28,59 @@ public record ConflictAdvice(ReplaceCheck check) {
         return different;
     }
 
+    /** The message and the remedies are made of the same parts. A part without a command is only a sentence. */
     public Obstacle refusal() {
-        List<String> sentences = new ArrayList<>();
+        List<Remedy> parts = new ArrayList<>();
         String names = ShortList.of(
                 check.existing().values().stream().map(IndexDetails::name).toList());
-        sentences.add(
+        parts.add(sentence(
                 switch (check.spec().conflict()) {
                     case Fail -> "these indices already exist: " + names;
                     case Overwrite -> ShortList.of(withOtherShards(), LISTED);
                     case Replace -> names + " cannot be replaced: " + whyNotReplaced();
-                });
+                }));
         Optional<String> impossible = check.impossible();
         if (impossible.isEmpty()) {
-            sentences.addAll(check.preparations().stream().limit(LISTED).toList());
-            sentences.add(replace());
+            parts.addAll(check.preparations().stream().limit(LISTED).toList());
+            parts.add(replace());
         } else {
             if (check.spec().conflict() != Conflict.Replace) {
-                sentences.add("They cannot be replaced: " + impossible.get());
+                parts.add(sentence("They cannot be replaced: " + impossible.get()));
+            }
+            if (!check.red().isEmpty()) {
+                commands()
+                        .why()
+                        .ifPresent(why -> parts.add(new Remedy(
+                                "For a red index, this prints the ways back, with the one that loses least first",
+                                why)));
             }
             if (check.unsuitableIndex().isPresent()) {
-                sentences.add(withoutCopy());
+                parts.add(withoutCopy());
             }
         }
         if (!check.others().isEmpty() && impossible.isEmpty()) {
-            sentences.add("Restore the others separately: "
-                    + (check.spec().rename() == null && commands().canRestore(check.others())
-                            ? restore(check.others())
-                            : ShortList.of(check.others(), LISTED)));
+            String goal = "Restore the others separately";
+            parts.add(
+                    check.spec().rename() == null && commands().canRestore(check.others())
+                            ? new Remedy(goal, restore(check.others()))
+                            : sentence(goal + ": " + ShortList.of(check.others(), LISTED)));
         }
-        sentences.add(beside());
-        return new Obstacle(SnapshotReason.IndexConflict, String.join(". ", sentences));
+        parts.add(beside());
+        String message = text(parts.stream());
+        return new Obstacle(
+                SnapshotReason.IndexConflict,
+                message,
+                message,
+                text(parts.stream().filter(part -> part.command().isEmpty())),
+                parts.stream().filter(part -> !part.command().isEmpty()).toList());
+    }
+
+    private static Remedy sentence(String text) {
+        return new Remedy(text, List.of());
+    }
+
+    private static String text(Stream<Remedy> parts) {
+        return parts.map(Commands::sentence).collect(Collectors.joining(". "));
     }
 
     private String whyNotReplaced() {
@@ -67,17 +92,18 @@ public record ConflictAdvice(ReplaceCheck check) {
                                 : "a closed or blocked index cannot be copied");
     }
 
-    private String replace() {
+    private Remedy replace() {
         String goal = (check.preparations().isEmpty() ? "To" : "Then, to")
                 + " replace the existing documents, and keep them in a copy (writes are refused while it is made)";
         Set<String> sources = check.existing().keySet();
         if (!commands().canRestore(sources)
                 || check.spec().compareWith() != null
                 || (check.spec().rename() != null && sources.size() > 1)) {
-            return goal + ", apply a Restore of only these indices with spec.conflict: Replace";
+            return sentence(goal + ", apply a Restore of only these indices with spec.conflict: Replace");
         }
-        return goal + ": "
-                + (check.spec().rename() == null
+        return new Remedy(
+                goal,
+                check.spec().rename() == null
                         ? restore(sources, "--replace")
                         : restore(
                                 sources,
@@ -87,18 +113,22 @@ public record ConflictAdvice(ReplaceCheck check) {
     }
 
     /** The way to the same name if the existing documents cannot be kept. */
-    private String withoutCopy() {
+    private Remedy withoutCopy() {
         if (check.existing().keySet().stream().anyMatch(check.planned().missing()::containsKey)) {
-            return "Choose another snapshot";
+            return sentence("Choose another snapshot");
         }
         if (!withOtherShards().isEmpty()) {
-            return "The snapshot has another number of shards, so the name is free only after a deletion, which loses the writes since the snapshot: "
-                    + commands().index("DELETE", firstWithOtherShards(), "");
+            return commands()
+                    .remedy(
+                            "The snapshot has another number of shards, so the name is free only after a deletion, which loses the writes since the snapshot",
+                            "DELETE",
+                            firstWithOtherShards(),
+                            "");
         }
         boolean areKnown = check.existing().keySet().stream()
                 .allMatch(source -> check.storedShards(source).isPresent());
-        return "To lose the writes since this snapshot, set spec.conflict: Overwrite"
-                + (areKnown ? "" : ", which needs the same number of shards in the snapshot");
+        return sentence("To lose the writes since this snapshot, set spec.conflict: Overwrite"
+                + (areKnown ? "" : ", which needs the same number of shards in the snapshot"));
     }
 
     private String firstWithOtherShards() {
@@ -112,11 +142,11 @@ public record ConflictAdvice(ReplaceCheck check) {
     }
 
     /** The plugin restores one index under another name, and only with counts. */
-    private String beside() {
+    private Remedy beside() {
         Set<String> sources = check.existing().keySet();
         String source = sources.iterator().next();
         if (sources.size() > 1 || !commands().canRestore(sources) || !check.hasOwnCount(source)) {
-            return "To keep both, restore under other names (spec.rename)";
+            return sentence("To keep both, restore under other names (spec.rename)");
         }
         // A pattern such as orders* does not match this name, so applications find no document twice.
         String base = "restored-" + source.replaceAll("(?s)^(.{1,50}).*", "$1");
@@ -126,10 +156,10 @@ public record ConflictAdvice(ReplaceCheck check) {
         for (int number = 2; taken.contains(name); number++) {
             name = base + "-" + number;
         }
-        return "To keep both: " + restore(sources, "--to", name);
+        return new Remedy("To keep both", restore(sources, "--to", name));
     }
 
-    private String restore(Collection<String> indices, String... options) {
+    private List<String> restore(Collection<String> indices, String... options) {
         return commands().restore(check.spec(), indices, options);
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
@@ -160,23 +161,31 @@ public record ReplaceCheck(
     }
 
     /** What the user must do first, with the commands. */
-    List<String> preparations() {
+    List<Remedy> preparations() {
         return existing.values().stream()
-                .flatMap(index -> preparations(index, commands).stream())
+                .flatMap(index -> steps(index, commands).stream())
                 .toList();
     }
 
     /** Only an open index without other blocks than that of writes can be counted, cloned and deleted. */
     public static List<String> preparations(IndexDetails index, Commands commands) {
-        List<String> steps = new ArrayList<>();
+        return steps(index, commands).stream().map(Commands::sentence).toList();
+    }
+
+    private static List<Remedy> steps(IndexDetails index, Commands commands) {
+        List<Remedy> steps = new ArrayList<>();
         for (String block : BLOCKS) {
             if ("true".equals(index.settings().get(block))) {
-                steps.add("Lift a block of " + index.name() + ": "
-                        + commands.index("PUT", index.name(), "/_settings", "{\"" + block + "\":null}"));
+                steps.add(commands.remedy(
+                        "Lift a block of " + index.name(),
+                        "PUT",
+                        index.name(),
+                        "/_settings",
+                        "{\"" + block + "\":null}"));
             }
         }
         if (!index.open()) {
-            steps.add("Open " + index.name() + ": " + commands.index("POST", index.name(), "/_open"));
+            steps.add(commands.remedy("Open " + index.name(), "POST", index.name(), "/_open"));
         }
         return steps;
     }

@@ -1,0 +1,145 @@
+package dev.shardwright.cli.change;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.cli.convert.text.YamlWriter;
+import dev.shardwright.cli.kubectl.KubectlCommand;
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.ResourceName;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.Printable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine.Option;
+
+/** A command that sets a field of a spec. The operator does the work. */
+abstract class ChangingCommand extends KubectlCommand {
+    @Option(
+            names = "--dry-run",
+            order = 1,
+            converter = DryRunValue.class,
+            description = "print the changed resource, and change nothing")
+    boolean isDryRun;
+
+    ChangingCommand(Computer computer, OwnKind... kinds) {
+        super(computer, kinds);
+    }
+
+    /** Checks the resource, and sets the field. */
+    abstract void request(StoredResource before);
+
+    /** Waits if it should, and prints the result. */
+    abstract void finish(StoredResource before);
+
+    @Override
+    protected final int run(List<String> operands) {
+        // Argo CD can leave no other mark.
+        ResourceName id = target();
+        StoredResource before = new StoredResource(
+                id,
+                kubectl.get(id.kind().type(), id.name(), "--show-managed-fields")
+                        .json());
+        request(before);
+        if (!isDryRun) {
+            finish(before);
+        }
+        return 0;
+    }
+
+    /** Sets a field such as paused, unless it has this value. */
+    final void setSwitch(StoredResource before, String field, boolean value) {
+        if (isDryRun || before.json().path("spec").path(field).asBoolean() != value) {
+            set(before, List.of(field), JsonNodeFactory.instance.booleanNode(value));
+        }
+    }
+
+    /** @param path that of the field in the spec */
+    final void set(StoredResource before, List<String> path, JsonNode value) {
+        warnIfReverted(before, "spec." + String.join(".", path), value);
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode parent = patch.putObject("spec");
+        for (String field : path.subList(0, path.size() - 1)) {
+            parent = parent.putObject(field);
+        }
+        parent.set(path.getLast(), value);
+        ResourceName id = before.id();
+        JsonNode changed = kubectl.start(
+                        "patch",
+                        id.kind().type(),
+                        id.name(),
+                        "--type=merge",
+                        "-p",
+                        patch.toString(),
+                        "--dry-run=" + (isDryRun ? "server" : "none"),
+                        "-o",
+                        "json")
+                .json();
+        if (isDryRun) {
+            computer.terminal()
+                    .out()
+                    .writeBytes(YamlWriter.write(List.of(((ObjectNode) changed).<ObjectNode>without("status")))
+                            .getBytes(UTF_8));
+        }
+    }
+
+    /** A tool that applies the resource from a manifest can take the change back. */
+    private void warnIfReverted(StoredResource resource, String field, JsonNode value) {
+        JsonNode metadata = resource.json().path("metadata");
+        Predicate<String> has = mark -> metadata.path("annotations").has(mark)
+                || metadata.path("labels").has(mark);
+        String name = resource.id().name();
+        if (has.test("kustomize.toolkit.fluxcd.io/name")) {
+            // Flux also removes the fields that kubectl has added.
+            computer.warn("Warning: Flux manages " + name + ", and reverts this at its next sync. To keep it, set "
+                    + field + ": " + value + " in Git.");
+        } else if (has.test("argocd.argoproj.io/tracking-id")
+                || has.test("argocd.argoproj.io/instance")
+                || metadata.path("managedFields").findValuesAsText("manager").contains("argocd-controller")) {
+            computer.warn("Warning: Argo CD manages " + name + ". If Git has " + field
+                    + ", the next sync reverts this: set it to " + value + " there.");
+        } else if (has.test("meta.helm.sh/release-name")) {
+            computer.warn("Warning: Helm manages " + name + ". If the chart has " + field
+                    + ", the next upgrade reverts this: set it to " + value + " there.");
+        }
+    }
+
+    /** @param earlier see {@link ResultWait#until} */
+    final void waitFor(ResourceName id, Predicate<StoredResource> isDone, Optional<StoredResource> earlier) {
+        new ResultWait(kubectl, id).until(isDone, ChangingCommand::work, earlier);
+    }
+
+    /** What the operator does now. Only a cluster has a list of its work. */
+    private static String work(StoredResource resource) {
+        List<String> work = resource.json().at("/status/work").findValuesAsText("message");
+        return work.isEmpty()
+                ? resource.message(resource.isTrue("Reconciling") ? "Reconciling" : "Ready")
+                : Printable.message(String.join("; ", work));
+    }
+
+    final void requireFormed(StoredResource resource, String participle) {
+        if (resource.id().isCluster() && !resource.isTrue("Bootstrapped")) {
+            throw new CommandFailure(resource.id() + " has not formed yet, and must not be " + participle
+                    + " before. See: " + kubectl.advised("why", resource.id().name()));
+        }
+    }
+
+    final void requireUnpaused(StoredResource resource, String verb) {
+        if (resource.isPaused()) {
+            throw new CommandFailure(resource.id() + " is paused, so the operator does not " + verb + " it. First run: "
+                    + kubectl.advised("resume", resource.id().toString()));
+        }
+    }
+
+    static void requireKept(boolean isKept, StoredResource resource, String field) {
+        if (!isKept) {
+            throw new CommandFailure("somebody has changed spec." + field + " of " + resource.id()
+                    + " back. If the manifest is in Git, change it there");
+        }
+    }
+}

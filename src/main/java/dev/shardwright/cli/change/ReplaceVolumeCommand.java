@@ -1,0 +1,124 @@
+package dev.shardwright.cli.change;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.cli.kubectl.KubectlCommand;
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.ResourceName;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.Printable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+
+/**
+ * The command {@code replace-volume}. The operator drains the node, and says when other nodes have its data. The claim is deleted
+ * with the user's permissions. Each step can be repeated, so the command continues after an interruption.
+ */
+@Command(
+        customSynopsis = "kubectl shardwright replace-volume NAME POD",
+        description =
+                "It deletes the volume claim when other nodes have all its data. After an interruption, run it again.",
+        footerHeading = "%nExamples:%n",
+        footer = "  kubectl shardwright replace-volume search search-data-2")
+public final class ReplaceVolumeCommand extends KubectlCommand {
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    public ReplaceVolumeCommand(Computer computer) {
+        super(computer, OwnKind.ElasticCluster);
+    }
+
+    @Override
+    protected int run(List<String> operands) {
+        if (operands.size() != 2) {
+            throw new CommandFailure(
+                    "name a cluster and one of its pods, for example: kubectl shardwright replace-volume quickstart quickstart-data-0");
+        }
+        ResourceName id = target();
+        String node = ResourceName.withoutType(operands.get(1));
+        String claim = Names.DATA_VOLUME + "-" + node;
+        if (find(kubectl.read(id), node).isEmpty()) {
+            throw new CommandFailure(
+                    id + " has no node " + node + ". To list its nodes: " + kubectl.advised("status", id.name()));
+        }
+        JsonNode old = metadata(claim);
+        if (!old.path("labels").path(Labels.CLUSTER).asText().equals(id.name())) {
+            throw new CommandFailure(
+                    old.isMissingNode()
+                            ? "there is no volume claim " + claim
+                            : "the volume claim " + claim + " does not belong to " + id);
+        }
+        if (!kubectl.may("delete", "pvc/" + claim)) {
+            throw new CommandFailure("you have no permission to delete the volume claim " + claim);
+        }
+        if (!old.has("deletionTimestamp")) {
+            kubectl.start("annotate", "--overwrite", "pvc", claim, Labels.REPLACE_VOLUME + "=true")
+                    .text();
+            computer.print("The operator drains " + node
+                    + ". If you interrupt this command, run it again, or keep the volume: "
+                    + kubectl.plainAdvised("annotate", "pvc", claim, Labels.REPLACE_VOLUME.concat("-")));
+            follow(id, node, now -> isDrained(now, claim, old));
+            kubectl.start("delete", "--wait=false", "pvc", claim).text();
+            computer.print("Deleted the volume claim " + claim + ".");
+        }
+        follow(id, node, now -> hasNewVolume(now, claim, old));
+        computer.print(node + " has a new volume on "
+                + kubectl.get("pod", node).json().at("/spec/nodeName").asText()
+                + ". Elasticsearch now moves shards to it.");
+        return 0;
+    }
+
+    /** Prints each new message of a node until the step is done. Fails if only a user can continue. */
+    private void follow(ResourceName id, String node, Predicate<NodePlanStatus> isDone) {
+        OperatorWatch watch = new OperatorWatch(kubectl);
+        while (true) {
+            StoredResource cluster = kubectl.read(id);
+            NodePlanStatus now =
+                    find(cluster, node).orElseThrow(() -> new CommandFailure(id + " no longer has the node " + node));
+            if (isDone.test(now)) {
+                return;
+            }
+            watch.show(Printable.message(now.message()), message -> computer.print(node + ": " + message));
+            if (cluster.isPaused()) {
+                throw new CommandFailure(id + " is paused. Resume it, and run this command again");
+            }
+            if (cluster.isTrue("Stalled")) {
+                throw new CommandFailure(id + " is stalled: " + cluster.message("Stalled"));
+            }
+            computer.sleep().accept(POLL);
+        }
+    }
+
+    /** The status can be older than the claim: it must still be the one that this command annotated. */
+    private boolean isDrained(NodePlanStatus node, String claim, JsonNode old) {
+        JsonNode now = metadata(claim);
+        if (!now.path("uid").equals(old.path("uid"))
+                || !now.path("annotations").path(Labels.REPLACE_VOLUME).asText().equals("true")) {
+            throw new CommandFailure("somebody has replaced the volume claim " + claim
+                    + ", or removed its annotation. Nothing was deleted");
+        }
+        return "Member".equals(node.state()) && Boolean.TRUE.equals(node.drained());
+    }
+
+    /** The operator labels a claim when its node has joined the cluster. */
+    private boolean hasNewVolume(NodePlanStatus node, String claim, JsonNode old) {
+        JsonNode now = metadata(claim);
+        return !now.path("uid").equals(old.path("uid"))
+                && now.path("labels").has(Labels.CLUSTER_UUID)
+                && "Member".equals(node.state());
+    }
+
+    private JsonNode metadata(String claim) {
+        return kubectl.get("pvc", claim, "--ignore-not-found").json().path("metadata");
+    }
+
+    private static Optional<NodePlanStatus> find(StoredResource cluster, String node) {
+        return cluster.nodes().stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+}

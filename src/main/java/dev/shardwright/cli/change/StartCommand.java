@@ -1,0 +1,42 @@
+package dev.shardwright.cli.change;
+
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.terminal.Computer;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+/** The command {@code start}. */
+@Command(
+        customSynopsis = "kubectl shardwright start NAME",
+        description = "It sets spec.hibernate to false, and waits until the cluster is ready.",
+        footerHeading = "%nExamples:%n",
+        footer = "  kubectl shardwright start search -n shop")
+public final class StartCommand extends ChangingCommand {
+    public StartCommand(Computer computer) {
+        super(computer, OwnKind.ElasticCluster);
+    }
+
+    @Override
+    void request(StoredResource before) {
+        if (before.hibernates()) {
+            requireUnpaused(before, "start");
+        }
+        setSwitch(before, "hibernate", false);
+    }
+
+    @Override
+    void finish(StoredResource before) {
+        waitFor(before.id(), this::hasStarted, Optional.empty());
+        computer.print(before.id() + " is ready.");
+    }
+
+    private boolean hasStarted(StoredResource now) {
+        requireKept(!now.hibernates(), now, "hibernate");
+        if (now.isTrue("Ready")) {
+            return true;
+        }
+        requireUnpaused(now, "start");
+        return false;
+    }
+}

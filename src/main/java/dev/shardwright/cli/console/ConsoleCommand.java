@@ -1,0 +1,126 @@
+package dev.shardwright.cli.console;
+
+import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.cli.kubectl.KubectlCommand;
+import dev.shardwright.cli.kubectl.KubectlServer;
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.PrivateFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code console}. */
+@Command(
+        customSynopsis = "kubectl shardwright console [NAME]",
+        description = "The page only reads, and opens only with the printed link. It is open until you press Ctrl-C.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  kubectl shardwright console", "  kubectl shardwright console search -n shop"})
+public final class ConsoleCommand extends KubectlCommand {
+    @Option(
+            names = {"-A", "--all-namespaces"},
+            description = "all namespaces; this is the default if you may list them")
+    boolean everywhere;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "the port on this computer; by default any that is free")
+    int port;
+
+    public ConsoleCommand(Computer computer) {
+        super(computer);
+    }
+
+    @Override
+    protected int run(List<String> operands) {
+        String route = "";
+        if (!operands.isEmpty()) {
+            StoredResource resource = kubectl.read(target());
+            route = "#/" + resource.id().kind().plural() + "/" + resource.namespace() + "/"
+                    + resource.id().name();
+        }
+        try (PrivateFolder folder = new PrivateFolder(computer);
+                ConsoleServer server = serve(folder.file("api"));
+                KubectlServer proxy = kubectl.serve(
+                        "Starting to serve on ",
+                        computer::warn,
+                        "proxy",
+                        "--unix-socket=" + folder.file("api"),
+                        "--reject-methods=^(POST|PUT|PATCH|DELETE)$")) {
+            String link = server.link()
+                    + scope().map(namespace -> "?namespace=" + UrlText.of(namespace))
+                            .orElse("")
+                    + route;
+            if (proxy.awaitStart().isEmpty()) {
+                throw new CommandFailure("kubectl cannot reach Kubernetes for the page");
+            }
+            computer.print(
+                    "The console is open until you press Ctrl-C. Everybody on this computer who has this link can read it:\n\n  "
+                            + link + "\n");
+            browse(link, folder);
+            if (!proxy.awaitEnd()) {
+                throw new CommandFailure("kubectl has ended, so the console is closed");
+            }
+        }
+        return 0;
+    }
+
+    /** The namespace that the page shows first; empty for all. */
+    private Optional<String> scope() {
+        if (connection.namespace != null || everywhere) {
+            return kubectl.namespace();
+        }
+        return kubectl.start("auth", "can-i", "list", OwnKind.ElasticCluster.type(), "-A", "-q")
+                        .ending()
+                        .succeeded()
+                ? Optional.empty()
+                : Optional.of(kubectl.currentNamespace());
+    }
+
+    private ConsoleServer serve(Path socket) {
+        // The commands that the page offers must reach the same Kubernetes, from any folder.
+        String context = kubectl.currentContext() + "\n"
+                + (connection.file == null
+                        ? ""
+                        : "kubeconfig " + computer.folder().resolve(connection.file) + "\n")
+                + (connection.user == null ? "" : "as " + connection.user + "\n");
+        try {
+            return new ConsoleServer(port, new ConsoleData(socket), context);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CommandFailure(
+                    "the page cannot be served: " + e.getMessage()
+                            + ". If the port is in use, leave out --port, or choose another one",
+                    e);
+        }
+    }
+
+    /** Other users can see the arguments of a browser, so it gets a private file that leads to the link. */
+    private void browse(String link, PrivateFolder folder) {
+        String system = System.getProperty("os.name");
+        boolean hasDesktop = Stream.of("DISPLAY", "WAYLAND_DISPLAY")
+                .anyMatch(name -> !computer.environment().getOrDefault(name, "").isEmpty());
+        String opener = system.startsWith("Mac")
+                ? "open"
+                : system.startsWith("Windows") ? "explorer" : hasDesktop ? "xdg-open" : "";
+        if (opener.isEmpty()) {
+            return;
+        }
+        Path page = folder.write(
+                "open.html", "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=" + link + "\">\n");
+        try {
+            computer.program(opener, List.of(page.toString()))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException | CommandFailure e) {
+            // The link is on the screen.
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.shardwright.cli.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.shardwright.cli.terminal.BundledFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Serves the console on this computer. Each path begins with a random key, so only who has the link can read it. */
+final class ConsoleServer implements AutoCloseable {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Map<String, String> TYPES =
+            Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "txt", "text/plain");
+    private static final Pattern FILE = Pattern.compile("[a-z]+[.](html|js|css|txt)");
+    private static final String DATA = "data/";
+
+    private final String root;
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ConsoleData data;
+    private final String context;
+
+    /** @param context the options for the commands that the page offers, one in each line */
+    ConsoleServer(int port, ConsoleData data, String context) throws IOException {
+        this.data = data;
+        this.context = context;
+        byte[] key = new byte[16];
+        RANDOM.nextBytes(key);
+        root = "/" + HexFormat.of().formatHex(key) + "/";
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
+        server.setExecutor(threads);
+        server.createContext("/", this::answer);
+        server.start();
+    }
+
+    String link() {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + root;
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            ConsoleData.Page page = page(exchange.getRequestMethod(), exchange.getRequestURI());
+            exchange.getResponseHeaders().set("Content-Type", page.type());
+            // A link to another site must not carry the key.
+            exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+            exchange.getResponseHeaders().set("Cache-Control", "no-store");
+            exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+            exchange.sendResponseHeaders(page.status(), page.body().length);
+            exchange.getResponseBody().write(page.body());
+        }
+    }
+
+    private ConsoleData.Page page(String method, URI address) throws IOException {
+        String path = address.getRawPath();
+        boolean hasKey = path.length() >= root.length()
+                && MessageDigest.isEqual(
+                        root.getBytes(UTF_8), path.substring(0, root.length()).getBytes(UTF_8));
+        if (!hasKey || !method.equals("GET")) {
+            return ConsoleData.Page.text(
+                    403, "Open the link that kubectl shardwright console has printed. It only reads.");
+        }
+        String name = path.equals(root) ? "index.html" : path.substring(root.length());
+        if (name.startsWith(DATA)) {
+            return data.read(name.substring(DATA.length()), query(address));
+        }
+        if (name.equals("context.txt")) {
+            return ConsoleData.Page.text(200, context);
+        }
+        Matcher file = FILE.matcher(name);
+        if (!file.matches()) {
+            return ConsoleData.Page.notFound();
+        }
+        return BundledFile.find(name.equals("advice.txt") ? name : "console/" + name)
+                .map(content -> new ConsoleData.Page(200, TYPES.get(file.group(1)) + "; charset=utf-8", content))
+                .orElseGet(ConsoleData.Page::notFound);
+    }
+
+    /** A name of Kubernetes needs no escapes. */
+    private static Map<String, String> query(URI address) {
+        return Stream.of(Objects.toString(address.getRawQuery(), "").split("&", -1))
+                .map(pair -> pair.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> first));
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.shardwright.cli.kubectl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.capacity.InvalidInputException;
+import dev.shardwright.cli.terminal.AtExit;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.HelpOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** A command that works through kubectl. Its synopsis declares its operands, with ... if the last one can repeat. */
+public abstract class KubectlCommand implements Callable<Integer> {
+    public static final int FAILED = 1;
+
+    @Parameters(hidden = true)
+    private List<String> operands = new ArrayList<>();
+
+    @Mixin
+    protected ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    HelpOption help;
+
+    @Spec
+    CommandSpec spec;
+
+    protected final Computer computer;
+    protected UserKubectl kubectl;
+
+    private final List<OwnKind> kinds;
+    private Optional<ResourceName> target = Optional.empty();
+
+    /** @param kinds those that its NAME can have; none for all */
+    protected KubectlCommand(Computer computer, OwnKind... kinds) {
+        this.computer = computer;
+        this.kinds = List.of(kinds.length == 0 ? OwnKind.values() : kinds);
+    }
+
+    /** Returns the exit code, or throws a {@link CommandFailure}. */
+    protected abstract int run(List<String> operands);
+
+    @Override
+    public final Integer call() {
+        kubectl = UserKubectl.of(computer, connection);
+        try {
+            refuseExtraOperands();
+            return run(List.copyOf(operands));
+        } catch (CommandFailure | InvalidInputException e) {
+            if (!AtExit.hasBegun()) {
+                report(e);
+            }
+            return FAILED;
+        }
+    }
+
+    private void report(RuntimeException failure) {
+        if (failure instanceof KubectlFailure) {
+            computer.warn(failure.getMessage());
+            new KubectlErrors(kubectl, target).explain(failure.getMessage()).forEach(computer::warn);
+        } else {
+            computer.warn("kubectl shardwright: " + failure.getMessage());
+        }
+    }
+
+    /** The operands in the synopsis, such as NAME and INDEX... */
+    public List<String> placeholders() {
+        return Stream.of(spec.usageMessage()
+                        .customSynopsis()[0]
+                        .replaceAll("[\\[\\]]", "")
+                        .split(" ", -1))
+                .filter(word -> Character.isUpperCase(word.charAt(0)))
+                .toList();
+    }
+
+    public List<String> operands() {
+        return operands;
+    }
+
+    public List<OwnKind> kinds() {
+        return kinds;
+    }
+
+    public ConnectionOptions connection() {
+        return connection;
+    }
+
+    private void refuseExtraOperands() {
+        List<String> allowed = placeholders();
+        if (operands.size() <= allowed.size()
+                || (!allowed.isEmpty() && allowed.getLast().endsWith("..."))) {
+            return;
+        }
+        String extra = "'" + operands.get(allowed.size()) + "' is too much";
+        throw new CommandFailure(
+                allowed.size() == 1
+                        ? "only one " + allowed.getFirst() + " is possible, and " + extra
+                        : extra + ". See: kubectl shardwright " + spec.name() + " --help");
+    }
+
+    /** The resource that the first operand names. */
+    protected final ResourceName target() {
+        if (operands.isEmpty()) {
+            throw new CommandFailure("name a cluster, for example: kubectl shardwright " + spec.name()
+                    + " quickstart. To list them: kubectl shardwright status");
+        }
+        ResourceName id = ResourceName.parse(operands.getFirst());
+        if (!kinds.contains(id.kind())) {
+            String accepted = kinds.stream().map(OwnKind::withArticle).collect(Collectors.joining(", "));
+            throw new CommandFailure("'" + spec.name() + "' needs " + accepted.replaceFirst(", ([^,]*)$", " or $1")
+                    + ", and " + operands.getFirst() + " is of the kind " + id.kind());
+        }
+        if (id.kind() == OwnKind.Snapshot) {
+            return workOn(snapshotCalled(id.name())
+                    .map(found -> OwnKind.Snapshot.named(KubectlJson.name(found)))
+                    .orElse(id));
+        }
+        return workOn(id);
+    }
+
+    /** From now on, an error of kubectl is explained for this resource. */
+    protected final ResourceName workOn(ResourceName id) {
+        target = Optional.of(id);
+        return id;
+    }
+
+    /** The Snapshot that has this name, or else has taken a snapshot of this name. */
+    protected final Optional<JsonNode> snapshotCalled(String name) {
+        List<JsonNode> all =
+                kubectl.get(OwnKind.Snapshot.type()).optionalItems().orElse(List.of());
+        return Stream.of("/metadata/name", "/status/snapshot")
+                .flatMap(field -> all.stream()
+                        .filter(snapshot -> snapshot.at(field).asText().equals(name)))
+                .findFirst();
+    }
+}

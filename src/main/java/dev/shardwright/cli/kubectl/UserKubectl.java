@@ -1,0 +1,161 @@
+package dev.shardwright.cli.kubectl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.ShellWords;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs kubectl with the options of the user, and writes commands that the user can paste.
+ *
+ * @param options those that select the cluster and the user
+ * @param namespace empty for that of the context
+ */
+public record UserKubectl(
+        Computer computer, List<String> options, Optional<String> namespace, Optional<String> context) {
+    private static final Pattern NAMESPACE_OPTION = Pattern.compile(" -n [a-z0-9-]+");
+
+    public static UserKubectl of(Computer computer, ConnectionOptions given) {
+        return new UserKubectl(
+                computer, given.words(), Optional.ofNullable(given.namespace), Optional.ofNullable(given.context));
+    }
+
+    public UserKubectl in(String other) {
+        return new UserKubectl(computer, options, Optional.of(other), context);
+    }
+
+    public UserKubectl withoutNamespace() {
+        return new UserKubectl(computer, options, Optional.empty(), context);
+    }
+
+    public KubectlCall start(String... arguments) {
+        return withInput("", arguments);
+    }
+
+    /** Begins {@code kubectl get -o json}. */
+    public KubectlCall get(String... arguments) {
+        return start(Stream.of(Stream.of("get"), Stream.of(arguments), Stream.of("-o", "json"))
+                .flatMap(words -> words)
+                .toArray(String[]::new));
+    }
+
+    public KubectlCall withInput(String input, String... arguments) {
+        Process process = launch(builder(arguments));
+        KubectlCall call = new KubectlCall(process, computer::warn);
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(UTF_8));
+        } catch (IOException e) {
+            // kubectl has ended before it has read the input, and its error says why.
+        }
+        return call;
+    }
+
+    /** See {@link KubectlServer}. */
+    public KubectlServer serve(String ready, Consumer<String> otherLines, String... arguments) {
+        return new KubectlServer(launch(builder(arguments).redirectErrorStream(true)), ready, otherLines);
+    }
+
+    private ProcessBuilder builder(String... arguments) {
+        List<String> line = new ArrayList<>(options);
+        namespace.ifPresent(name -> line.add("--namespace=" + name));
+        line.addAll(List.of(arguments));
+        return computer.program("kubectl", line);
+    }
+
+    private static Process launch(ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new CommandFailure("kubectl cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    public StoredResource read(ResourceName id) {
+        return new StoredResource(id, get(id.kind().type(), id.name()).json());
+    }
+
+    /** The names of objects; none if they cannot be listed. */
+    public List<String> names(String... arguments) {
+        return start(Stream.of(Stream.of("get"), Stream.of(arguments), Stream.of("-o", "name"))
+                        .flatMap(words -> words)
+                        .toArray(String[]::new))
+                .optionalText()
+                .orElse("")
+                .lines()
+                .map(ResourceName::withoutType)
+                .toList();
+    }
+
+    public boolean may(String verb, String what) {
+        return start("auth", "can-i", "--quiet", verb, what).ending().succeeded();
+    }
+
+    public List<String> contexts() {
+        return start("config", "get-contexts", "-o", "name")
+                .optionalText()
+                .orElse("")
+                .lines()
+                .toList();
+    }
+
+    /** For example "context production". */
+    public String currentContext() {
+        return "context "
+                + context.or(() -> start("config", "current-context")
+                                .optionalText()
+                                .map(String::strip))
+                        .orElse("(none)");
+    }
+
+    public String currentNamespace() {
+        return namespace
+                .or(() -> start("config", "view", "--minify", "-o", "jsonpath={.contexts[0].context.namespace}")
+                        .optionalText())
+                .filter(name -> !name.isEmpty())
+                .orElse("default");
+    }
+
+    /** A command of the plugin, with the namespace and the context. */
+    public String advised(String... words) {
+        return plainAdvised(
+                Stream.concat(Stream.of("shardwright"), Stream.of(words)).toArray(String[]::new));
+    }
+
+    /** The same for a command of kubectl itself. */
+    public String plainAdvised(String... words) {
+        List<String> line = new ArrayList<>(List.of("kubectl"));
+        line.addAll(List.of(words));
+        namespace.ifPresent(name -> line.addAll(endOfOptions(line), List.of("-n", name)));
+        return quoted(line);
+    }
+
+    /** A command that has its namespace. The operator does not know the context of the user, so this adds it. */
+    public String quoted(List<String> command) {
+        List<String> line = new ArrayList<>(command);
+        line.addAll(endOfOptions(line), options);
+        return ShellWords.of(line);
+    }
+
+    private static int endOfOptions(List<String> line) {
+        return line.contains("--") ? line.indexOf("--") : line.size();
+    }
+
+    /** Adds the context of the user to each command in a message. A command there ends with its namespace. */
+    public String inContext(String text) {
+        return options.isEmpty()
+                ? text
+                : NAMESPACE_OPTION
+                        .matcher(text)
+                        .replaceAll("$0" + Matcher.quoteReplacement(" " + ShellWords.of(options)));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.shardwright.cli.terminal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.shardwright.base.kubernetes.ClusterCommands;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes words so that a shell reads them as they are. */
+public final class ShellWords {
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@+,-][A-Za-z0-9_./:@+,=-]*");
+
+    private ShellWords() {}
+
+    public static String of(List<String> words) {
+        return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
+    }
+
+    public static String quoted(String word) {
+        if (PLAIN.matcher(word).matches()) {
+            return word;
+        }
+        if (word.codePoints().noneMatch(Printable::isInvisible)) {
+            return ClusterCommands.quoted(word);
+        }
+        return "$'" + HexFormat.of().withPrefix("\\x").formatHex(word.getBytes(UTF_8)) + "'";
+    }
+}

@@ -1,0 +1,65 @@
+package dev.shardwright.cli.why;
+
+import dev.shardwright.cli.kubectl.ResourceName;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.terminal.BundledFile;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What to do for each reason, with the names of a resource filled in. Each text is given once. */
+final class ReasonAdvice {
+    private static final Pattern PLACEHOLDER = Pattern.compile("<[a-z]+>");
+
+    private final String table = BundledFile.text("advice.txt");
+    private final Set<String> given = new HashSet<>(Set.of("no action needed", "no action needed at once"));
+    private final Map<String, String> names = new HashMap<>();
+    private final ResourceName id;
+
+    ReasonAdvice(StoredResource resource) {
+        id = resource.id();
+        name("name", id.name());
+        name("namespace", resource.namespace());
+        name("cluster", id.isCluster() ? id.name() : resource.text("/status/cluster"));
+        // A cluster in another namespace fits into no command.
+        if (resource.text("/spec/clusterRef/namespace").isEmpty()) {
+            name("cluster", resource.text("/spec/clusterRef/name"));
+        }
+        name("repository", resource.text("/spec/repositoryRef/name"));
+        name("repository", resource.text("/spec/template/spec/repositoryRef/name"));
+    }
+
+    private void name(String placeholder, String value) {
+        if (!value.isEmpty()) {
+            names.put("<" + placeholder + ">", value);
+        }
+    }
+
+    /** Leaves out the commands that were printed, or that lack a name. Empty if nothing is left. */
+    String of(String condition, String reason, PrintedSentences printed) {
+        String key = "advice|" + (id.isCluster() ? condition : id.kind()) + "|" + reason + "|";
+        String help = table.lines()
+                .filter(row -> row.startsWith(key))
+                .findFirst()
+                .orElse(key)
+                .substring(key.length());
+        if (!given.add(help)) {
+            return "";
+        }
+        return Stream.of(help.split("\\. ", -1))
+                .map(sentence -> PLACEHOLDER
+                        .matcher(sentence)
+                        .replaceAll(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
+                .filter(sentence -> {
+                    int command = sentence.indexOf("kubectl ");
+                    return command < 0
+                            || !(PLACEHOLDER.matcher(sentence).find() || printed.contains(sentence.substring(command)));
+                })
+                .collect(Collectors.joining(". "));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.shardwright.snapshot.restore.plan;
+
+import dev.shardwright.api.Reason;
+import dev.shardwright.api.Remedy;
+import dev.shardwright.api.snapshot.RestoreRefusal;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.RestoreOptions;
+import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the commands that lead out of the refusal of a user's Restore. It offers only those that remove all its obstacles. */
+final class RestoreRefusalRule {
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Set<SnapshotReason> OF_THE_SNAPSHOT =
+            Set.of(SnapshotReason.SnapshotMissing, SnapshotReason.IndexMissing, SnapshotReason.NothingToRestore);
+    private static final Set<SnapshotReason> OF_THE_OPTIONS =
+            Set.of(SnapshotReason.IndexConflict, SnapshotReason.AliasConflict, SnapshotReason.NothingToCompareWith);
+
+    private final RestoreSpec spec;
+    private final String namespace;
+    private final Instant now;
+
+    RestoreRefusalRule(RestoreSpec spec, String namespace, Instant now) {
+        this.spec = spec;
+        this.namespace = namespace;
+        this.now = now;
+    }
+
+    RestoreRefusal of(List<Obstacle> obstacles) {
+        Set<SnapshotReason> reasons = obstacles.stream().map(Obstacle::reason).collect(Collectors.toSet());
+        List<Remedy> remedies = new ArrayList<>();
+        if (reasons.equals(Set.of(SnapshotReason.IndexConflict))) {
+            obstacles.forEach(obstacle -> remedies.addAll(obstacle.remedies()));
+        }
+        if (OF_THE_OPTIONS.containsAll(reasons) && remedies.stream().noneMatch(RestoreRefusalRule::keepsBoth)) {
+            RestoreOptions.of(spec)
+                    .flatMap(options -> withOtherOptions(options, reasons))
+                    .ifPresent(remedies::add);
+        }
+        String cause = obstacles.stream()
+                .map(remedies.isEmpty() ? Obstacle::message : Obstacle::cause)
+                .collect(Collectors.joining("; "));
+        reasons.stream().flatMap(reason -> list(reason).stream()).findFirst().ifPresent(remedies::add);
+        return new RestoreRefusal(cause, remedies);
+    }
+
+    RestoreRefusal of(Reason reason, String message) {
+        return new RestoreRefusal(message, list(reason));
+    }
+
+    private static boolean keepsBoth(Remedy remedy) {
+        return remedy.command().contains("--to") && !remedy.command().contains("--replace");
+    }
+
+    private Optional<Remedy> withOtherOptions(RestoreOptions given, Set<SnapshotReason> reasons) {
+        boolean renames = reasons.contains(SnapshotReason.IndexConflict);
+        boolean dropsAliases = reasons.contains(SnapshotReason.AliasConflict) && !renames;
+        boolean skipsCounts = reasons.contains(SnapshotReason.NothingToCompareWith);
+        // Only a counted index replaces another.
+        if (skipsCounts && given.replaces() && !renames) {
+            return Optional.empty();
+        }
+        RestoreOptions next = new RestoreOptions(
+                given.cluster(),
+                given.indices(),
+                given.repository(),
+                given.snapshot(),
+                given.before(),
+                // No index has this name yet, and a pattern such as orders* does not match it.
+                renames ? "restored-" + STAMP.format(now) + "-*" : given.to(),
+                given.replaces() && !renames,
+                given.withoutAliases() || dropsAliases,
+                given.isUnverified() || skipsCounts);
+        String how = Stream.of(
+                        renames ? "under other names" : "",
+                        dropsAliases ? "without the aliases" : "",
+                        skipsCounts ? "without counting the documents" : "")
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining(", and "));
+        return Optional.of(
+                new Remedy("To restore " + how, ClusterCommands.pluginWords(namespace, next.words(List.of()))));
+    }
+
+    /** The plugin does not reach an external cluster. */
+    private List<Remedy> list(Reason reason) {
+        if (!OF_THE_SNAPSHOT.contains(reason) || spec.repositoryRef() == null || spec.clusterRef() == null) {
+            return List.of();
+        }
+        return List.of(new Remedy(
+                "To list the snapshots, of which --snapshot takes one",
+                ClusterCommands.pluginWords(
+                        namespace,
+                        List.of("snapshots", "esrepo/" + spec.repositoryRef().name()))));
+    }
+}
