@@ -210,16 +210,16 @@ class DocumentMigrationTest {
         String uuid = to.get("/goods/_settings").findValue("uuid").asText();
 
         from.send("POST", "/goods/_close", null);
-        from.send("PUT", "/goods/_settings", "{\"analysis.analyzer.whole.type\":\"keyword\"}");
+        from.send("PUT", "/goods/_settings", "{\"analysis.analyzer.cased.tokenizer\":\"standard\"}");
         from.send("POST", "/goods/_open?wait_for_active_shards=1", null);
-        from.send("PUT", "/goods/_mapping", "{\"properties\":{\"sku\":{\"type\":\"text\",\"analyzer\":\"whole\"}}}");
-        from.send("POST", "/goods/_bulk", "{\"index\":{}}\n{\"sku\":\"A-1\"}\n".repeat(50));
+        from.send("PUT", "/goods/_mapping", "{\"properties\":{\"sku\":{\"type\":\"text\",\"analyzer\":\"cased\"}}}");
+        from.send("POST", "/goods/_bulk", "{\"index\":{}}\n{\"sku\":\"A1\"}\n".repeat(50));
         awaitReason("goods", "Copied", "Verified");
         resources.apply("Migration", "goods", spec.formatted("Proceed"));
         awaitReason("goods", "Succeeded", "Switched");
 
         assertThat(to.count("goods")).isEqualTo(150);
-        assertThat(to.send("POST", "/goods/_count", "{\"query\":{\"term\":{\"sku\":\"A-1\"}}}")
+        assertThat(to.send("POST", "/goods/_count", "{\"query\":{\"term\":{\"sku\":\"A1\"}}}")
                         .path("count")
                         .asInt())
                 .isEqualTo(50);
