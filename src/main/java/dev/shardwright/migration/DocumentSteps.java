@@ -328,7 +328,7 @@ final class DocumentSteps {
             answer(progress.problem().get(), task);
             return false;
         }
-        Optional<String> trouble = copy.trouble();
+        Optional<String> trouble = copy.trouble(context.now());
         throw trouble.isPresent()
                 ? new WaitingException(SnapshotReason.JobNotRunning, trouble.get())
                 : new WaitingException(running(), progress.text());
@@ -339,7 +339,8 @@ final class DocumentSteps {
         String problem = Objects.requireNonNullElse(report.problem(), "a pod of the Job reports " + report.state());
         if (report.state() == CopyReport.State.Waiting) {
             throw new WaitingException(
-                    SnapshotReason.JobNotRunning, context.documents().trouble().orElse(problem));
+                    SnapshotReason.JobNotRunning,
+                    context.documents().trouble(context.now()).orElse(problem));
         }
         if (report.state() == CopyReport.State.Outdated
                 || context.documents().outdatedIndex().isPresent()) {

@@ -25,6 +25,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -165,14 +166,14 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
     }
 
     /** Why a pod does not run; empty if all do. */
-    Optional<String> trouble() {
+    Optional<String> trouble(Instant now) {
         Optional<Job> job = findOwn(namedJob());
         if (job.isEmpty()) {
             return Optional.empty();
         }
         List<Pod> pods = kubernetes.allLive(Pod.class, namespace(), job().selector());
         Optional<String> refusal = PodTrouble.lacksPods(job.get(), pods) ? refusalOfPod(job.get()) : Optional.empty();
-        return refusal.map(CopyWorkers::aboutPod).or(() -> PodTrouble.of(job.get(), pods));
+        return refusal.map(CopyWorkers::aboutPod).or(() -> PodTrouble.of(job.get(), pods, now));
     }
 
     /** Removes the Job. The progress is in the control index. */

@@ -17,6 +17,7 @@ import dev.shardwright.migration.documents.plan.OrderProgress;
 import dev.shardwright.migration.documents.plan.TargetIndexRule;
 import dev.shardwright.migration.documents.plan.VectorRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -296,8 +297,8 @@ public final class DocumentCopy {
     }
 
     /** Why a pod does not run; empty if all do. */
-    public Optional<String> trouble() {
-        return workers.trouble();
+    public Optional<String> trouble(Instant now) {
+        return workers.trouble(now);
     }
 
     /** The names on the target of the copies, by the names on the source. Some of these may have been deleted there. */

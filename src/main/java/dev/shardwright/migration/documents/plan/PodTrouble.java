@@ -2,6 +2,7 @@ package dev.shardwright.migration.documents.plan;
 
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Plural;
+import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.migration.documents.resources.CopyJob;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -9,6 +10,8 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,10 +22,13 @@ public final class PodTrouble {
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
     private static final Set<String> NO_IMAGE = Set.of("ErrImagePull", "ImagePullBackOff");
 
+    /** Kubernetes also forgets the crashes of a container that has run this long. */
+    private static final Duration STABLE = Duration.ofMinutes(10);
+
     private PodTrouble() {}
 
     /** Empty if all of them run. */
-    public static Optional<String> of(Job job, List<Pod> pods) {
+    public static Optional<String> of(Job job, List<Pod> pods, Instant now) {
         String place = " -n " + job.getMetadata().getNamespace();
         List<Pod> current = current(pods);
         if (lacksPods(job, pods)) {
@@ -31,7 +37,26 @@ public final class PodTrouble {
                     + ". If this lasts, for example because of a quota: kubectl describe job "
                     + job.getMetadata().getName() + place);
         }
-        return current.stream().flatMap(pod -> trouble(pod, place).stream()).findFirst();
+        return current.stream()
+                .flatMap(pod -> trouble(pod, place).or(() -> crashes(pod, place, now)).stream())
+                .findFirst();
+    }
+
+    /** A pod that keeps stopping runs for moments in between. Those must not end the wait, or it never becomes Stalled. */
+    private static Optional<String> crashes(Pod pod, String place, Instant now) {
+        return pod.getStatus().getContainerStatuses().stream()
+                .filter(container -> CopyJob.CONTAINER.equals(container.getName())
+                        && container.getRestartCount() > 1
+                        && Timestamps.parse(container.getState().getRunning().getStartedAt())
+                                .filter(now.minus(STABLE)::isBefore)
+                                .isPresent())
+                .findFirst()
+                .map(container -> stopped(pod.getMetadata().getName(), container, place));
+    }
+
+    private static String stopped(String pod, ContainerStatus container, String place) {
+        return "pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod + place + " -c "
+                + container.getName();
     }
 
     public static boolean lacksPods(Job job, List<Pod> pods) {
@@ -74,8 +99,7 @@ public final class PodTrouble {
         }
         ContainerStateWaiting waiting = container.getState().getWaiting();
         if (waiting == null || container.getRestartCount() > 0) {
-            return Optional.of("pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod
-                    + place + " -c " + container.getName());
+            return Optional.of(stopped(pod, container, place));
         }
         if (STARTING.contains(waiting.getReason())) {
             return Optional.empty();

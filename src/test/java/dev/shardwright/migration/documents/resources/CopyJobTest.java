@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -166,14 +167,16 @@ class CopyJobTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            3 | {containerStatuses: [{name: copy, restartCount: 4, state: {running: {}}}]}                       |
+            3 | {containerStatuses: [{name: copy, restartCount: 4, state: {running: {startedAt: '2026-01-01T11:00:00Z'}}}]} |
+            3 | {containerStatuses: [{name: copy, restartCount: 4, state: {running: {startedAt: '2026-01-01T11:59:00Z'}}}]} | has stopped
+            3 | {containerStatuses: [{name: copy, restartCount: 1, state: {running: {startedAt: '2026-01-01T11:59:00Z'}}}]} |
             2 | {containerStatuses: [{name: copy, restartCount: 0, state: {running: {}}}]}                       | has 2 of 3 pods
             3 | {phase: Failed}                                                                      | has 0 of 3 pods
             3 | {phase: Pending}                                                                     | kubectl describe pod p -n ns
             3 | {containerStatuses: [{name: copy, restartCount: 0, state: {waiting: {reason: ErrImagePull}}}]}   | (ErrImagePull)
             3 | {containerStatuses: [{name: copy, restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}}]} | kubectl logs --previous p -n ns -c copy
             3 | {containerStatuses: [{name: a, state: {running: {}}}, {name: copy, state: {terminated: {}}}]} | -c copy
-            3 | {containerStatuses: [{name: a, state: {terminated: {}}}, {name: copy, state: {running: {}}}]} |
+            3 | {containerStatuses: [{name: a, state: {terminated: {}}}, {name: copy, restartCount: 0, state: {running: {}}}]} |
             3 | {initContainerStatuses: [{name: a, state: {terminated: {exitCode: 1}}}]}             | -c a
             3 | {initContainerStatuses: [{name: a, state: {terminated: {exitCode: 0}}}]}             | has not started yet
             3 | {conditions: [{reason: Unschedulable, message: 2 nodes had a taint.}]}               | had a taint. Add a host, or set tolerations
@@ -182,7 +185,9 @@ class CopyJobTest {
         Pod pod = Serialization.unmarshal("metadata: {name: p}\nstatus: " + status, Pod.class);
 
         Optional<String> trouble = PodTrouble.of(
-                new CopyJob(migration("{clusterRef: {name: old}}")).of("op:1"), Collections.nCopies(count, pod));
+                new CopyJob(migration("{clusterRef: {name: old}}")).of("op:1"),
+                Collections.nCopies(count, pod),
+                Instant.parse("2026-01-01T12:00:00Z"));
 
         assertThat(trouble.isPresent()).isEqualTo(expected != null);
         trouble.ifPresent(text -> assertThat(text).contains(expected));
