@@ -53,13 +53,22 @@ public abstract class KubectlCommand implements Callable<Integer> {
         kubectl = UserKubectl.of(computer, connection);
         try {
             refuseExtraOperands();
-            return run(List.copyOf(operands));
+            int code = run(List.copyOf(operands));
+            if (code == 0 && !endsWithItsReader() && computer.terminal().out().checkError()) {
+                throw new CommandFailure("the output is incomplete, because it could not be written");
+            }
+            return code;
         } catch (CommandFailure | InvalidInputException e) {
             if (!AtExit.hasBegun()) {
                 report(e);
             }
             return FAILED;
         }
+    }
+
+    /** Whether the end of a pipe, as with head, is a usual end of this command. */
+    protected boolean endsWithItsReader() {
+        return false;
     }
 
     private void report(RuntimeException failure) {

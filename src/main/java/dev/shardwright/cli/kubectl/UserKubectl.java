@@ -39,7 +39,14 @@ public record UserKubectl(
     }
 
     public KubectlCall start(String... arguments) {
-        return withInput("", arguments);
+        return computer.hasKeyboard()
+                ? new KubectlCall(launch(withKeyboard(builder(arguments))), computer::warn)
+                : withInput("", arguments);
+    }
+
+    /** A login can ask for a password or a code, but only if kubectl has the terminal. */
+    private ProcessBuilder withKeyboard(ProcessBuilder builder) {
+        return computer.hasKeyboard() ? builder.redirectInput(ProcessBuilder.Redirect.INHERIT) : builder;
     }
 
     /** Begins {@code kubectl get -o json}. */
@@ -62,7 +69,7 @@ public record UserKubectl(
 
     /** See {@link KubectlServer}. */
     public KubectlServer serve(String ready, Consumer<String> otherLines, String... arguments) {
-        return new KubectlServer(launch(builder(arguments).redirectErrorStream(true)), ready, otherLines);
+        return new KubectlServer(launch(withKeyboard(builder(arguments)).redirectErrorStream(true)), ready, otherLines);
     }
 
     private ProcessBuilder builder(String... arguments) {

@@ -143,4 +143,9 @@ public final class LogsCommand extends KubectlCommand {
             return !computer.terminal().out().checkError();
         });
     }
+
+    @Override
+    protected boolean endsWithItsReader() {
+        return true;
+    }
 }

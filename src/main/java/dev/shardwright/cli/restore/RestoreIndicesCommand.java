@@ -213,7 +213,7 @@ public final class RestoreIndicesCommand extends KubectlCommand {
                 throw new CommandFailure(
                         CreatedRestores.hasStarted(ended)
                                 ? "Restore " + ended.id().name() + " has failed: " + screen.result()
-                                : refused + screen.refusal());
+                                : refused + screen.refusal(isDryRun));
             }
             computer.print("Restored: " + screen.result());
         }
@@ -221,7 +221,7 @@ public final class RestoreIndicesCommand extends KubectlCommand {
 
     private void requirePossible(StoredResource checked, String prefix) {
         if (!checked.isTrue("Succeeded") || !checked.reason("Succeeded").equals("DryRun")) {
-            throw new CommandFailure(prefix + new RestoreScreen(kubectl, checked).refusal());
+            throw new CommandFailure(prefix + new RestoreScreen(kubectl, checked).refusal(isDryRun));
         }
     }
 

@@ -7,6 +7,8 @@ import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.Printable;
 import dev.shardwright.cli.terminal.TextTable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,18 +49,26 @@ record RestoreScreen(UserKubectl kubectl, StoredResource restore) {
                 + (remark.isEmpty() ? "" : remark + ".\n\n");
     }
 
-    /** Why the Restore has not started, and the remedies of the operator. */
-    String refusal() {
+    /**
+     * Why the Restore has not started, and the remedies of the operator.
+     *
+     * @param isDryRun whether the user has only asked. The commands that restore then only ask too
+     */
+    String refusal(boolean isDryRun) {
         RestoreRefusal refusal = status().refusal();
         if (refusal == null) {
             return result();
         }
         StringBuilder text = new StringBuilder(withCommandLines(Printable.message(refusal.cause())));
         for (Remedy remedy : refusal.remedies()) {
+            List<String> command = new ArrayList<>(remedy.command());
+            if (isDryRun && command.indexOf("restore") == 2) {
+                command.add(4, "--dry-run");
+            }
             text.append('\n')
                     .append(Printable.message(remedy.description()))
                     .append(":\n  ")
-                    .append(kubectl.quoted(remedy.command()));
+                    .append(kubectl.quoted(command));
         }
         return text.toString();
     }

@@ -181,4 +181,9 @@ public final class StatusCommand extends KubectlCommand {
         }
         return String.join("\n\n", parts);
     }
+
+    @Override
+    protected boolean endsWithItsReader() {
+        return watches;
+    }
 }

@@ -232,6 +232,29 @@ class RestoreCommandTest {
     }
 
     @Test
+    void remedyOfADryRunIsADryRun() {
+        refusesWith("orders exists", remedy("To replace it", "restore", "search", "orders", "--replace"));
+
+        assertThat(commands(refused("restore", "search", "orders", "--dry-run")))
+                .singleElement()
+                .asString()
+                .contains("restore search --dry-run orders --replace");
+    }
+
+    @Test
+    void outputThatCannotBeWrittenIsAFailure() {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        PrintStream closed = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+        closed.close();
+
+        int exitCode = PluginRun.exitCode(
+                user.command("restore", "search", "orders", "--dry-run"), closed, new PrintStream(err, true, UTF_8));
+
+        assertThat(exitCode).isOne();
+        assertThat(err.toString(UTF_8)).contains("could not be written");
+    }
+
+    @Test
     void remedyStaysInTheContextOfTheUser() {
         refusesWith("orders is closed", remedy("Open it", "es", "search", "POST", "/orders/_open"));
         String context = user.kubectl("config", "current-context").strip();

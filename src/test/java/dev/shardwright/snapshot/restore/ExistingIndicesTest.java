@@ -37,6 +37,11 @@ class ExistingIndicesTest {
                 .doesNotContain("Overwrite");
     }
 
+    @Test
+    void theAdviceAsksForNoAliasesIfTheRestoreDoesNot() {
+        assertThat(refusal(new ReplaceWorld(ONLY_A, "includeAliases: false"))).contains("--replace --no-aliases");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Fail", "Replace"})
     void aRedIndexIsOverwrittenOnlyIfItsShardsFit(String conflict) {

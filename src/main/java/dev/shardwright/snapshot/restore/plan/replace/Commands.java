@@ -37,6 +37,9 @@ public record Commands(SnapshotLocation place, String namespace) {
             words.addAll(List.of("--repository", refused.repositoryRef().name()));
         }
         words.addAll(List.of(options));
+        if (!refused.wantsAliases()) {
+            words.add("--no-aliases");
+        }
         return plugin("restore", words.stream());
     }
 
