@@ -53,7 +53,8 @@ class EmptyClusterRestoreTest {
         ClusterInUse.fill(old);
         from.send("PUT", "/" + LOCKED + "/_settings", "{\"index.blocks.metadata\": false}");
         from.index("orders", 30);
-        String state = "includeGlobalState: true\nfeatureStates: [security" + (ClusterInUse.HAS_GEOIP ? ", geoip]" : "]");
+        String state =
+                "includeGlobalState: true\nfeatureStates: [security" + (ClusterInUse.HAS_GEOIP ? ", geoip]" : "]");
 
         restore(snapshot(true) + state);
         awaitSuccess(true);
