@@ -26,13 +26,19 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
      * @param copiesUpTo a document with a higher sequence number is left to a later round, because a failover can still
      *     take it back
      * @param verifies whether it counts equal documents as compared, and reads again what it has written
+     * @param rewrites whether it also writes a document that has the same content on both sides
      */
-    record Scope(long copiesUpTo, boolean deletes, boolean verifies) {
-        static final Scope DELETIONS = new Scope(Long.MIN_VALUE, true, false);
-        static final Scope EVERYTHING = new Scope(Long.MAX_VALUE, true, true);
+    record Scope(long copiesUpTo, boolean deletes, boolean verifies, boolean rewrites) {
+        static final Scope DELETIONS = new Scope(Long.MIN_VALUE, true, false, false);
+        static final Scope EVERYTHING = new Scope(Long.MAX_VALUE, true, true, false);
 
         static Scope copies(long upTo) {
-            return new Scope(upTo, false, false);
+            return new Scope(upTo, false, false, false);
+        }
+
+        /** For documents that the source has indexed again. Under a new mapping, the same content has other terms. */
+        static Scope changes(long upTo) {
+            return new Scope(upTo, false, false, true);
         }
 
         /** Whether the source had this document when the limit was read, and so before its mappings were checked. */
@@ -98,7 +104,9 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
             }
             absent.remove(key);
             StoredDocument original = originals.get(i).orElseThrow();
-            if (GoneDocumentRule.is(key, copy) && copy.get().source().hasContentOf(original.source())) {
+            if (!scope.rewrites()
+                    && GoneDocumentRule.is(key, copy)
+                    && copy.get().source().hasContentOf(original.source())) {
                 equal++;
             } else if (original.seqNo() <= scope.copiesUpTo() && hasRoomFor(key, copy, mostBytes)) {
                 writes.add(copyOf(original, copy));

@@ -54,7 +54,7 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
             ledger.write(changed);
             existing.addAll(sync.create(page));
         });
-        sync.sync(existing, Scope.copies(upTo));
+        sync.sync(existing, Scope.changes(upTo));
         return sizes(blocks);
     }
 

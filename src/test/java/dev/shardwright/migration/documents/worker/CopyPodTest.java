@@ -426,6 +426,31 @@ class CopyPodTest {
         assertThat(inTime).containsOnly(true);
     }
 
+    /** That is how _update_by_query makes old documents searchable by a new field. */
+    @ParameterizedTest
+    @CsvSource({"Copy, false", "Compare, false", "Finish, false", "Copy, true"})
+    void aDocumentThatIsIndexedAgainWithTheSameContentIsWrittenAgain(Task task, boolean wasDeleted) {
+        start(2, 2, 1, 0);
+        List.of("a", "b").forEach(id -> job.source.put(FROM, key(id), "{}"));
+        job.order(Task.Compare).done();
+        job.source.mappings.incrementAndGet();
+        if (wasDeleted) {
+            job.source.delete(FROM, key("a"));
+        }
+        job.source.put(FROM, key("a"), "{}");
+        List<String> written = new CopyOnWriteArrayList<>();
+        job.target.answer = write -> {
+            if (write instanceof DocumentWrite.Replace) {
+                written.add(write.key().id() + " under " + job.target.mappings);
+            }
+            return Optional.empty();
+        };
+
+        job.order(task).done();
+
+        assertThat(written).containsExactly("a under 1");
+    }
+
     @Test
     void anOrderWithoutRevisionAndHistoriesContinuesTheCopyAndAsksForTheMappings() {
         start(1, 1, 1, 1000);
