@@ -34,6 +34,9 @@ final class PollPolicy {
         if (!withoutShutdowns && plan.bootstrap().isOver() && !plan.isHibernated()) {
             return detailed;
         }
+        if (plan.snapshots().hibernation().isPresent()) {
+            return PollMode.RESTARTING;
+        }
         if (clean || plan.waitsForUser()) {
             return PollMode.STEADY;
         }

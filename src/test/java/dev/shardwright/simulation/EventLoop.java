@@ -73,7 +73,8 @@ public final class EventLoop {
     private void quiet() {
         advance(QUIET / 4);
         // The last shards have filled the disks after their last reading, and the next one is due within a minute.
-        advance(Duration.ofMinutes(1).toMillis());
+        // The reading of the kept copies can take that turn.
+        advance(Duration.ofMinutes(2).toMillis());
         if (world.resource().live().getStatus().health().equals("yellow")) {
             // The operator asks about a replica only after it has waited for a while, and then writes its advice.
             advance(QUIET);

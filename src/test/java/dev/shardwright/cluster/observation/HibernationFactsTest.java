@@ -53,7 +53,7 @@ class HibernationFactsTest {
                         members.nodes(),
                         members.votes(),
                         members.health(),
-                        read.details(),
+                        members.details(),
                         members.writeBlocks(),
                         members.explanation(),
                         read.snapshots(),

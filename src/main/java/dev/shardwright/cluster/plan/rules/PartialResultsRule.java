@@ -28,10 +28,19 @@ public final class PartialResultsRule {
 
     /** Why the nodes keep running for now. After a hibernation, some nodes answer before the others have started. */
     static Optional<String> beforeHibernation(PlanContext s) {
-        if (!SnapshotRules.isAboutToHibernate(s)
-                || s.facts().isEmpty()
-                || !acceptsSettings(s)
-                || toTurnOff(s).isEmpty()) {
+        if (!SnapshotRules.isAboutToHibernate(s)) {
+            return Optional.empty();
+        }
+        // A cluster without a change is polled without its settings.
+        if (s.seen()
+                .elasticsearch()
+                .known()
+                .filter(known ->
+                        known.masterNode().isPresent() && known.details().isEmpty())
+                .isPresent()) {
+            return Optional.of("spec.hibernate is true: the operator reads the cluster settings");
+        }
+        if (s.facts().isEmpty() || !acceptsSettings(s) || toTurnOff(s).isEmpty()) {
             return Optional.empty();
         }
         PartialResults actual = s.details().settings().partialResults();

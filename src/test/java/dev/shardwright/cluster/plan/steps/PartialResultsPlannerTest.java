@@ -197,6 +197,12 @@ class PartialResultsPlannerTest {
                         .steps())
                 .as("a snapshot holds it")
                 .isEmpty();
+        assertThat(usual().with("hibernate: true")
+                        .answers(a -> a.detailsAge(null))
+                        .plan()
+                        .pools())
+                .as("the settings have not been read")
+                .allMatch(pool -> pool.replicas() > 0);
         assertThat(turnedOff().with("hibernate: true").steps())
                 .as("transient ones would be lost")
                 .containsExactly(ON);
