@@ -124,7 +124,8 @@ class MinReadyStoriesTest {
     /** Returns the end of the wait, according to the status. */
     private static Instant awaitWait(ScriptRunner d) {
         d.await("the wait", MinReadyStoriesTest::waits);
-        d.advance(MINUTE);
+        // The disks are read again within two turns, and their use is in the status.
+        d.advance(2 * MINUTE);
         return d.world().resource().live().getStatus().plan().stream()
                 .map(NodePlanStatus::readyTime)
                 .filter(Objects::nonNull)
