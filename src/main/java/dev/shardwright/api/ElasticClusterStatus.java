@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The observed state of an ElasticCluster. */
 @JsonClassDescription("The observed state. Set by the operator; do not edit.")
@@ -119,6 +120,20 @@ public record ElasticClusterStatus(
         findings = Copies.of(findings);
         snapshotProgress = Copies.of(snapshotProgress);
         keptCopies = Copies.of(keptCopies);
+    }
+
+    @Override
+    public Stream<String> otherMessages() {
+        return Stream.of(
+                        Stream.ofNullable(verdict).flatMap(Verdict::messages),
+                        Stream.of(waitingFor),
+                        findings.stream().map(FindingStatus::message),
+                        plan.stream().map(NodePlanStatus::message),
+                        work.stream().map(WorkStatus::message),
+                        keptCopies.stream().map(KeptCopy::deleteCommand),
+                        Stream.ofNullable(recovery).map(RecoveryStatus::message),
+                        Stream.ofNullable(recoveryPoint).flatMap(point -> Stream.of(point.message(), point.action())))
+                .flatMap(messages -> messages);
     }
 
     /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */

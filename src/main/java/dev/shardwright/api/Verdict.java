@@ -3,6 +3,7 @@ package dev.shardwright.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One answer to "is everything healthy?", for a cluster and all resources that refer to it. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -14,6 +15,16 @@ public record Verdict(
 
         @JsonPropertyDescription("Why, in one line.") String cause,
 
+        @JsonPropertyDescription(
+                "The whole cause, without the name of its resource and without advice. Absent if it equals cause.")
+        String message,
+
+        @JsonPropertyDescription("The other resource that is the cause, for example essched/nightly.")
+        String resource,
+
+        @JsonPropertyDescription("The namespace of that resource. Absent if it is that of the cluster.")
+        String namespace,
+
         @JsonPropertyDescription("A command for the next step. Absent if there is nothing to do.")
         String command,
 
@@ -23,6 +34,11 @@ public record Verdict(
 
     public Verdict {
         problems = Copies.of(problems);
+    }
+
+    Stream<String> messages() {
+        return Stream.concat(
+                Stream.of(command, cause, message), problems.stream().map(Problem::message));
     }
 
     /** In the order in which they apply. */

@@ -70,13 +70,13 @@ final class PluginAdvice {
         return "advice|%s|%s|%s\n".formatted(condition, reason.name(), plain(help));
     }
 
-    /** Removes Markdown. The target of a link follows its text, as a path from the repository root. */
+    /** Removes Markdown, except the backticks of commands. The target of a link follows its text, as a path from the repository root. */
     private static String plain(String markdown) {
         return LINK.matcher(markdown)
                 .replaceAll(link -> {
                     String target = "docs/" + link.group(2);
                     return target.contains("/" + link.group(1)) ? target : link.group(1) + " (" + target + ")";
                 })
-                .replace("`", "");
+                .replaceAll("(`kubectl [^`]*`)|`", "$1");
     }
 }

@@ -41,7 +41,7 @@ class PluginAdviceTest {
         assertThat(ADVICE)
                 .filteredOn(row -> row.contains("kubectl "))
                 .isNotEmpty()
-                .allMatch(row -> row.matches(".*(: |run |with )kubectl .* -n <namespace>($|\\. .*)"));
+                .allMatch(row -> row.matches(".*(: |run |with )`kubectl .* -n <namespace>`($|\\. .*)"));
     }
 
     @Test

@@ -163,7 +163,9 @@ class RestoredStreamAgeTest {
         assertThat(world.cluster.indices).containsOnlyKeys(EXPIRED, WRITTEN);
         assertThat(world.ready())
                 .startsWith("False AgeUnknown")
-                .contains("2024-03-01", "kubectl -n ns get eslife old -o yaml | kubectl replace --force -f -");
+                .contains(
+                        "2024-03-01",
+                        "kubectl get eslife old -o yaml -n ns | kubectl replace --force --filename=- -n ns");
 
         setStatus(null);
         world.runFor(HOURS);

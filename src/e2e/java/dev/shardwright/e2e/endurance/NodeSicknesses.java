@@ -30,7 +30,7 @@ record NodeSicknesses(Installation shop, Cleanup cleanup) {
 
     private String cure(PodProcesses node, String fault, String cause, Duration unnoticed) {
         Pattern advice =
-                Pattern.compile("^NodeUnhealthy %1$s: .*%3$s.*?(kubectl -n %2$s delete pod %1$s( --[a-z0-9=-]+)*)"
+                Pattern.compile("^NodeUnhealthy %1$s: .*%3$s.*?(kubectl delete pod %1$s( --[a-z0-9=-]+)* -n %2$s)"
                         .formatted(node.pod(), shop.api().namespace(), cause));
         AtomicReference<Optional<String>> command = new AtomicReference<>();
         cleanup.after(

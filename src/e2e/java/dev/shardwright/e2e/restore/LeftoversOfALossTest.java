@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class LeftoversOfALossTest {
     private static final int IN_SNAPSHOT = 20;
     private static final int ON_VOLUME = 30;
-    private static final String PATCH = "kubectl -n \\S+ patch %s \\S+ --type merge -p '[^']+'";
+    private static final String PATCH = "kubectl patch %s \\S+ --type merge -p '[^']+' -n [a-z0-9-]+";
 
     @Test
     @DisplayName("the new cluster asks, its recovery stops beside the newer volume, and a kept run outlasts retention")

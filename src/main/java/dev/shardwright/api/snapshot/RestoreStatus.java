@@ -9,6 +9,7 @@ import dev.shardwright.api.RecoveryStatus;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How far a restore is. */
 @JsonClassDescription("The progress and the result. Set by the operator; do not edit.")
@@ -128,6 +129,12 @@ public record RestoreStatus(
 
     public static RestoreStatus none() {
         return RestoreStatusBuilder.builder().build();
+    }
+
+    @Override
+    public Stream<String> otherMessages() {
+        return Stream.of(
+                waitingFor, refusal == null ? null : refusal.cause(), lifecycles == null ? null : lifecycles.resume());
     }
 
     public RestoreStatusBuilder toBuilder() {

@@ -1,6 +1,7 @@
 package dev.shardwright.base.connection;
 
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,10 @@ final class CredentialsRule {
 
     /** Name, namespace and address have no character that a shell interprets: they are valid names and a parsed URL. */
     private static String command(Secret secret, BaseUrl address) {
-        return "kubectl patch secret " + secret.getMetadata().getName() + " -n "
-                + secret.getMetadata().getNamespace() + " --type merge -p '{\"stringData\":{\"" + ADDRESSES + "\":\""
-                + address.origin() + "\"}}'";
+        return ClusterCommands.kubectl(
+                secret,
+                "patch secret " + secret.getMetadata().getName() + " --type merge -p '{\"stringData\":{\"" + ADDRESSES
+                        + "\":\"" + address.origin() + "\"}}'");
     }
 
     /** A line that is no URL allows nothing. */

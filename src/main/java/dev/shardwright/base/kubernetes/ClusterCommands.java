@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands in the messages about one ElasticCluster. A user can paste each into a shell. */
+/**
+ * The commands in the messages about one ElasticCluster. A user can paste each into a shell. Each ends with its namespace, because only
+ * such a command gets into status.remedies.
+ */
 public record ClusterCommands(String namespace, String cluster) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:-]+");
 
@@ -23,8 +26,10 @@ public record ClusterCommands(String namespace, String cluster) {
 
     /** The command that merges these fields, as JSON, into the spec of an object. */
     public static String patch(HasMetadata object, String kind, String spec) {
-        return "kubectl -n " + object.getMetadata().getNamespace() + " patch " + kind + " "
-                + object.getMetadata().getName() + " --type merge -p " + quoted("{\"spec\":" + spec + "}");
+        return kubectl(
+                object,
+                "patch " + kind + " " + object.getMetadata().getName() + " --type merge -p "
+                        + quoted("{\"spec\":" + spec + "}"));
     }
 
     /** The command that lets the cluster of a SnapshotRepository write in the place of another one. */

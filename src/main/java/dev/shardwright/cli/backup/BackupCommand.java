@@ -174,7 +174,7 @@ public final class BackupCommand extends KubectlCommand {
     private boolean isComplete(StoredResource snapshot) {
         if (snapshot.isFalse("Succeeded")) {
             throw new CommandFailure("Snapshot " + snapshot.id().name() + " has failed: "
-                    + snapshot.message("Succeeded") + "\nTo delete it: "
+                    + kubectl.message(snapshot, "Succeeded") + "\nTo delete it: "
                     + kubectl.plainAdvised("delete", "essnap", snapshot.id().name()));
         }
         if (snapshot.isTrue("Succeeded")) {

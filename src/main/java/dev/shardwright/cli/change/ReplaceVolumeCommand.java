@@ -84,12 +84,14 @@ public final class ReplaceVolumeCommand extends KubectlCommand {
             if (isDone.test(now)) {
                 return;
             }
-            watch.show(Printable.message(now.message()), message -> computer.print(node + ": " + message));
+            watch.show(
+                    kubectl.inContext(cluster, Printable.message(now.message())),
+                    message -> computer.print(node + ": " + message));
             if (cluster.isPaused()) {
                 throw new CommandFailure(id + " is paused. Resume it, and run this command again");
             }
             if (cluster.isTrue("Stalled")) {
-                throw new CommandFailure(id + " is stalled: " + cluster.message("Stalled"));
+                throw new CommandFailure(id + " is stalled: " + kubectl.message(cluster, "Stalled"));
             }
             computer.sleep().accept(POLL);
         }

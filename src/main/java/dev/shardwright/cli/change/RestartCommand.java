@@ -57,7 +57,7 @@ public final class RestartCommand extends ChangingCommand {
             computer.print(who + " restarts as soon as the rules of the operator allow it. To follow it: "
                     + kubectl.advised("status", who, "--watch"));
             if (before.isTrue("Stalled")) {
-                computer.print("This problem can hold the restart: " + before.message("Stalled"));
+                computer.print("This problem can hold the restart: " + kubectl.message(before, "Stalled"));
             }
         }
     }
@@ -75,7 +75,7 @@ public final class RestartCommand extends ChangingCommand {
                     + kubectl.advised("start", id.name()));
         }
         if (!id.isCluster() && List.of("Stopped", "ClusterHibernated").contains(resource.reason("Ready"))) {
-            throw new CommandFailure(id + " does not run: " + resource.message("Ready"));
+            throw new CommandFailure(id + " does not run: " + kubectl.message(resource, "Ready"));
         }
     }
 

@@ -42,10 +42,10 @@ public record ResultWait(UserKubectl kubectl, ResourceName id) {
                 }
                 if (now.isTrue("Stalled")
                         && (!now.reason("Stalled").equals(knownProblem) || ++uncured > SECONDS_FOR_CURE)) {
-                    throw new CommandFailure(id + " needs your action: " + now.message("Stalled")
+                    throw new CommandFailure(id + " needs your action: " + kubectl.message(now, "Stalled")
                             + "\nThe request stays. What to do: " + kubectl.advised("why", id.toString()));
                 }
-                watch.show(progress.apply(now), kubectl.computer()::print);
+                watch.show(kubectl.inContext(now, progress.apply(now)), kubectl.computer()::print);
             }
             Optional<String> absence = watch.absence(now);
             if (absence.isPresent()) {

@@ -3,6 +3,7 @@ package dev.shardwright.cli.kubectl;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.cli.terminal.Printable;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -76,6 +77,14 @@ public record StoredResource(ResourceName id, JsonNode json) {
             }
         }
         return "";
+    }
+
+    /** The commands in the messages of its status. */
+    public List<Remedy> remedies() {
+        return json.at("/status/remedies")
+                .valueStream()
+                .map(node -> KubectlJson.as(node, Remedy.class))
+                .toList();
     }
 
     /** The nodes of a cluster. */

@@ -8,11 +8,16 @@ import dev.shardwright.cli.terminal.ShellWords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +28,6 @@ import java.util.stream.Stream;
  */
 public record UserKubectl(
         Computer computer, List<String> options, Optional<String> namespace, Optional<String> context) {
-    private static final Pattern NAMESPACE_OPTION = Pattern.compile(" -n [a-z0-9-]+");
 
     public static UserKubectl of(Computer computer, ConnectionOptions given) {
         return new UserKubectl(
@@ -157,12 +161,28 @@ public record UserKubectl(
         return line.contains("--") ? line.indexOf("--") : line.size();
     }
 
-    /** Adds the context of the user to each command in a message. A command there ends with its namespace. */
-    public String inContext(String text) {
-        return options.isEmpty()
+    /** A text of a status, in which each of its remedies has the context of the user. */
+    public String inContext(StoredResource resource, String text) {
+        return options.isEmpty() ? text : withRemedies(resource, text, command -> command);
+    }
+
+    /** The same, with a layout for each command. */
+    public String withRemedies(StoredResource resource, String text, UnaryOperator<String> layout) {
+        // The longest comes first, because one command can begin with another.
+        Map<String, List<String>> commands = new TreeMap<>(Comparator.reverseOrder());
+        resource.remedies().forEach(remedy -> commands.put(remedy.text(), remedy.command()));
+        return commands.isEmpty()
                 ? text
-                : NAMESPACE_OPTION
+                : Pattern.compile(commands.keySet().stream()
+                                .map(Pattern::quote)
+                                .collect(Collectors.joining("|", "(?:", ")(?![\\w-])")))
                         .matcher(text)
-                        .replaceAll("$0" + Matcher.quoteReplacement(" " + ShellWords.of(options)));
+                        .replaceAll(
+                                found -> Matcher.quoteReplacement(layout.apply(quoted(commands.get(found.group())))));
+    }
+
+    /** The message of a condition, in the context of the user. */
+    public String message(StoredResource resource, String condition) {
+        return inContext(resource, resource.message(condition));
     }
 }

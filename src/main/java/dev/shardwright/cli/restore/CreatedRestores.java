@@ -75,7 +75,7 @@ final class CreatedRestores implements AutoCloseable {
             String nothing = hasStarted(now) ? "" : "nothing was restored: ";
             if (now.isTrue("Stalled")) {
                 throw new CommandFailure((hasStarted(now) ? "Restore " + id.name() + " needs your action: " : nothing)
-                        + now.message("Stalled") + "\nWhat to do: "
+                        + kubectl.message(now, "Stalled") + "\nWhat to do: "
                         + kubectl.advised("why", hasStarted(now) ? id.toString() : cluster));
             }
             Optional<String> absence = watch.absence(now);
@@ -83,7 +83,7 @@ final class CreatedRestores implements AutoCloseable {
                 throw new CommandFailure(
                         nothing + absence.get() + ". Check that it runs: " + kubectl.advised("version"));
             }
-            watch.show(progress(now), progress);
+            watch.show(kubectl.inContext(now, progress(now)), progress);
             kubectl.computer().sleep().accept(OperatorWatch.POLL);
         }
     }

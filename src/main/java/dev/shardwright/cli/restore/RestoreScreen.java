@@ -10,8 +10,6 @@ import dev.shardwright.cli.terminal.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,12 +75,11 @@ record RestoreScreen(UserKubectl kubectl, StoredResource restore) {
         return withCommandLines(restore.message("Succeeded"));
     }
 
-    /** Breaks the lines of a message around each command, so that it can be pasted. A command ends with the namespace. */
+    /** Gives each command a line without the punctuation around it, so that it can be pasted. Commands joined by && share one. */
     private String withCommandLines(String message) {
-        String command = "kubectl shardwright .*? -n " + Pattern.quote(restore.namespace());
-        return Pattern.compile(": (" + command + "(?: && " + command + ")*)(?:[.;] ?)?")
-                .matcher(message)
-                .replaceAll(found -> Matcher.quoteReplacement(":\n  " + kubectl.inContext(found.group(1)) + "\n"))
+        return kubectl.withRemedies(restore, message, command -> "\n  " + command + "\n")
+                .replace("\n && \n  ", " && ")
+                .replaceAll(" \n|\n[.;] ?|\n (?! )", "\n")
                 .stripTrailing();
     }
 }

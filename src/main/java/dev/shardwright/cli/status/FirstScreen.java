@@ -71,7 +71,7 @@ final class FirstScreen {
                 "Running",
                 status.work().stream()
                         .map(FirstScreen::work)
-                        .map(kubectl::inContext)
+                        .map(work -> kubectl.inContext(cluster, work))
                         .toList());
         section(
                 "Kept copies of replaced indices",
@@ -183,12 +183,12 @@ final class FirstScreen {
         return problem.resource()
                 + after(" -n ", Printable.message(problem.namespace()))
                 + after(": ", Printable.message(problem.reason()))
-                + (isSaid(message) ? "" : kubectl.inContext(": " + message));
+                + (isSaid(message) ? "" : kubectl.inContext(cluster, ": " + message));
     }
 
     private String keptCopy(KeptCopy copy) {
         return Printable.message(copy.name()) + ", " + copy.size() + "\n    To delete it: "
-                + kubectl.inContext(Printable.message(copy.deleteCommand()));
+                + kubectl.inContext(cluster, Printable.message(copy.deleteCommand()));
     }
 
     private static String work(WorkStatus work) {
@@ -245,7 +245,7 @@ final class FirstScreen {
     }
 
     private void add(String line) {
-        lines.add(kubectl.inContext(line));
+        lines.add(kubectl.inContext(cluster, line));
     }
 
     /** The text after its prefix; nothing if it is empty. */

@@ -87,9 +87,9 @@ final class NamespaceOverview {
                 succeeded.add(everywhere ? List.of(resource.namespace(), name) : List.of(name));
             }
             if (resource.isFalse("Succeeded")) {
-                failures.add(who + resource.reason("Succeeded") + ": " + resource.message("Succeeded"));
+                failures.add(who + resource.reason("Succeeded") + ": " + kubectl.message(resource, "Succeeded"));
             } else if (resource.isTrue("Stalled")) {
-                problems.add(who + resource.reason("Stalled") + ": " + resource.message("Stalled"));
+                problems.add(who + resource.reason("Stalled") + ": " + kubectl.message(resource, "Stalled"));
             }
         }
         if (succeeded.size() < items.size()) {

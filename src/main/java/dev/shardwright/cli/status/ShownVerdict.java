@@ -3,9 +3,7 @@ package dev.shardwright.cli.status;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
-import dev.shardwright.cli.terminal.ShellWords;
 import java.util.Optional;
-import java.util.regex.Matcher;
 
 /**
  * The verdict of the operator, unless its status cannot be trusted.
@@ -21,27 +19,22 @@ public record ShownVerdict(String state, String cause, String command, String la
         // The state is a text here, because a newer operator can have one that this program does not know.
         String state = resource.text("/status/verdict/state");
         String cause = resource.text("/status/verdict/cause");
-        String namespace = " -n " + resource.namespace();
+        UserKubectl inNamespace = kubectl.in(resource.namespace());
         Optional<String> doubt = doubt(resource, downFor);
         if (doubt.isPresent()) {
             String last = state + (state.isEmpty() || cause.isEmpty() ? "" : ": " + cause);
-            return new ShownVerdict(
-                    UNKNOWN, doubt.get(), withOptions("kubectl shardwright version" + namespace, kubectl), last);
+            return new ShownVerdict(UNKNOWN, doubt.get(), inNamespace.advised("version"), last);
         }
         if (!state.isEmpty()) {
-            return new ShownVerdict(state, cause, withOptions(resource.text("/status/verdict/command"), kubectl), "");
+            return new ShownVerdict(
+                    state, cause, kubectl.inContext(resource, resource.text("/status/verdict/command")), "");
         }
         // Only a cluster has a verdict.
         if (resource.isTrue("Stalled")) {
-            String why = "kubectl shardwright why " + resource.id() + namespace;
-            return new ShownVerdict(
-                    Verdict.State.NeedsAction.name(), resource.message("Stalled"), withOptions(why, kubectl), "");
+            String why = inNamespace.advised("why", resource.id().toString());
+            return new ShownVerdict(Verdict.State.NeedsAction.name(), resource.message("Stalled"), why, "");
         }
-        return new ShownVerdict(
-                UNKNOWN,
-                "the status has no verdict",
-                withOptions("kubectl shardwright version" + namespace, kubectl),
-                "");
+        return new ShownVerdict(UNKNOWN, "the status has no verdict", inNamespace.advised("version"), "");
     }
 
     /** Why the status can be outdated. */
@@ -56,14 +49,6 @@ public record ShownVerdict(String state, String cause, String command, String la
                 ? Optional.empty()
                 : Optional.of(
                         "the operator has not read the last change of the spec yet. If that takes over a minute, check that it runs");
-    }
-
-    private static String withOptions(String command, UserKubectl kubectl) {
-        return kubectl.options().isEmpty()
-                ? command
-                : command.replaceFirst(
-                        "^kubectl( shardwright)?",
-                        "$0" + Matcher.quoteReplacement(" " + ShellWords.of(kubectl.options())));
     }
 
     int exitCode() {

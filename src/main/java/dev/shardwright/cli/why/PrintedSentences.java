@@ -1,11 +1,13 @@
 package dev.shardwright.cli.why;
 
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Keeps a screen from repeating itself: the operator puts one message into the verdict, conditions, findings, the plan and an event. */
 final class PrintedSentences {
     private static final Pattern AFTER_SENTENCE = Pattern.compile("(?<=[.;] )");
+
+    /** One word and a colon before a sentence do not make it a new one. */
+    private static final Pattern LABEL = Pattern.compile("^[a-z]+: ");
 
     private final StringBuilder printed = new StringBuilder();
 
@@ -21,7 +23,8 @@ final class PrintedSentences {
     String rest(String text) {
         StringBuilder rest = new StringBuilder();
         for (String sentence : AFTER_SENTENCE.splitAsStream(text + ". ").toList()) {
-            String words = sentence.substring(0, sentence.length() - 2).replaceFirst("^red: ", "");
+            String words =
+                    LABEL.matcher(sentence.substring(0, sentence.length() - 2)).replaceFirst("");
             if (!words.isEmpty() && !contains(" " + words + ". ") && !contains(" " + words + "; ")) {
                 rest.append(sentence);
             }
@@ -34,32 +37,5 @@ final class PrintedSentences {
         String rest = rest(text);
         add(text);
         return rest;
-    }
-
-    /** The verdict shortens a long message. Returns its cause with the whole one of these. */
-    static String whole(String shortened, List<String> messages) {
-        int gap = shortened.indexOf(" …");
-        for (String message : messages) {
-            int start = shortened.indexOf(message.substring(0, Math.min(60, message.length())));
-            if (start >= 0 && start < gap && message.startsWith(shortened.substring(start, gap))) {
-                return shortened.substring(0, start) + message;
-            }
-        }
-        return shortened;
-    }
-
-    /** Leaves out the pointer to the findings, which follow on the screen. */
-    static String withoutPointer(String text) {
-        return text.replaceFirst("\\. More in status\\.findings: [A-Za-z, ]+", "");
-    }
-
-    /** Leaves out the advice of a healthy cluster, which follows on the screen. */
-    static String withoutAdvice(String cause) {
-        return cause.replaceFirst("(?s)\\. Advice: .*", "");
-    }
-
-    /** Whether a text ends a sentence with these words. */
-    static boolean has(String text, String words) {
-        return (text + ".").contains(words + ".");
     }
 }

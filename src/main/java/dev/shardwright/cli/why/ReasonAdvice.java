@@ -2,7 +2,9 @@ package dev.shardwright.cli.why;
 
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.BundledFile;
+import dev.shardwright.cli.terminal.ShellWords;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,12 +18,17 @@ import java.util.stream.Stream;
 final class ReasonAdvice {
     private static final Pattern PLACEHOLDER = Pattern.compile("<[a-z]+>");
 
+    /** The table has each command between backticks. */
+    private static final Pattern COMMAND = Pattern.compile("`([^`]*)`");
+
     private final String table = BundledFile.text("advice.txt");
     private final Set<String> given = new HashSet<>(Set.of("no action needed", "no action needed at once"));
     private final Map<String, String> names = new HashMap<>();
     private final ResourceName id;
+    private final String options;
 
-    ReasonAdvice(StoredResource resource) {
+    ReasonAdvice(StoredResource resource, UserKubectl kubectl) {
+        options = kubectl.options().isEmpty() ? "" : " " + ShellWords.of(kubectl.options());
         id = resource.id();
         name("name", id.name());
         name("namespace", resource.namespace());
@@ -55,11 +62,11 @@ final class ReasonAdvice {
                 .map(sentence -> PLACEHOLDER
                         .matcher(sentence)
                         .replaceAll(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
-                .filter(sentence -> {
-                    int command = sentence.indexOf("kubectl ");
-                    return command < 0
-                            || !(PLACEHOLDER.matcher(sentence).find() || printed.contains(sentence.substring(command)));
-                })
+                .filter(sentence -> COMMAND.matcher(sentence)
+                        .results()
+                        .map(command -> command.group(1))
+                        .noneMatch(command -> PLACEHOLDER.matcher(command).find() || printed.contains(command)))
+                .map(sentence -> COMMAND.matcher(sentence).replaceAll("$1" + Matcher.quoteReplacement(options)))
                 .collect(Collectors.joining(". "));
     }
 }

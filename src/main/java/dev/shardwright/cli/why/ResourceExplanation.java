@@ -47,14 +47,14 @@ final class ResourceExplanation {
     private final List<NodePlanStatus> waiting;
     private final List<ContentObject> objects;
     private final ReasonAdvice advice;
-    private final String namespace;
+
     private final PrintedSentences printed = new PrintedSentences();
     private final StringBuilder screen = new StringBuilder();
 
     ResourceExplanation(StoredResource resource, Optional<String> downFor, UserKubectl kubectl) {
         this.resource = resource;
         this.downFor = downFor;
-        this.kubectl = kubectl;
+        this.kubectl = kubectl.in(resource.namespace());
         cluster = KubectlJson.as(
                 resource.id().isCluster() ? resource.json().path("status") : MissingNode.getInstance(),
                 ElasticClusterStatus.class);
@@ -65,8 +65,7 @@ final class ResourceExplanation {
                 .filter(node -> node.blockedBy() != null || !"Member".equals(node.state()))
                 .toList();
         objects = ContentObject.of(resource);
-        advice = new ReasonAdvice(resource);
-        namespace = " -n " + resource.namespace();
+        advice = new ReasonAdvice(resource, kubectl);
     }
 
     private static boolean isProblem(Condition condition) {
@@ -99,7 +98,7 @@ final class ResourceExplanation {
         ShownVerdict verdict = ShownVerdict.of(resource, downFor, kubectl);
         boolean isOutdated = ShownVerdict.doubt(resource, downFor).isPresent();
         boolean hasVerdict = resource.id().isCluster() || isOutdated || resource.isTrue("Stalled");
-        String line = hasVerdict ? verdict.state() + ": " + cause(verdict) : stateWithoutVerdict();
+        String line = hasVerdict ? verdict.state() + ": " + cause(verdict, isOutdated) : stateWithoutVerdict();
         if (isOutdated && !problems.isEmpty()) {
             line += ". The status below is the last one";
         }
@@ -109,32 +108,29 @@ final class ResourceExplanation {
             printed.add(line);
         }
         if (resource.isPaused() && !verdict.state().equals("Paused")) {
-            add(name + " is paused: the operator applies no change. To continue: kubectl shardwright resume "
-                    + resource.id() + namespace);
+            add(name + " is paused: the operator applies no change. To continue: "
+                    + kubectl.advised("resume", resource.id().toString()));
         }
         String next = hasVerdict ? Printable.message(verdict.command()) : "";
-        if (!next.isEmpty() && !explains(next, resource.id().toString())) {
-            screen.append("Next: ").append(next).append('\n');
+        if (!next.isEmpty() && !next.equals(kubectl.advised("why", resource.id().toString()))) {
+            add("Next: " + next);
             printed.add(next);
         }
         return next;
     }
 
-    private static boolean explains(String command, String resource) {
-        return command.contains(" why " + resource + " -n ");
+    /** The whole cause, of which the verdict has one line. */
+    private String cause(ShownVerdict line, boolean isOutdated) {
+        Verdict verdict = cluster.verdict();
+        return shown(
+                isOutdated || verdict == null || verdict.message() == null
+                        ? line.cause()
+                        : (verdict.resource() == null ? "" : verdict.resource() + ": ") + verdict.message());
     }
 
-    private String cause(ShownVerdict verdict) {
-        List<String> messages = Stream.of(
-                        resource.conditions().stream().map(Condition::getMessage),
-                        others().stream().map(Verdict.Problem::message),
-                        Stream.ofNullable(cluster.recoveryPoint()).map(RecoveryPoint::action))
-                .flatMap(texts -> texts.map(Printable::message))
-                .filter(text -> !text.isEmpty())
-                .toList();
-        String cause = Printable.message(verdict.cause());
-        return PrintedSentences.withoutPointer(PrintedSentences.whole(
-                verdict.state().equals("Healthy") ? PrintedSentences.withoutAdvice(cause) : cause, messages));
+    /** A text of the status, ready to print. */
+    private String shown(String message) {
+        return kubectl.inContext(resource, Printable.message(message));
     }
 
     private String stateWithoutVerdict() {
@@ -146,8 +142,9 @@ final class ResourceExplanation {
                 || objects.stream().anyMatch(object -> !object.group().equals("change"))) {
             return "";
         }
-        String result =
-                resource.message("Succeeded").isEmpty() ? resource.message("Ready") : resource.message("Succeeded");
+        String result = resource.message("Succeeded").isEmpty()
+                ? kubectl.message(resource, "Ready")
+                : kubectl.message(resource, "Succeeded");
         return "nothing blocks it" + (result.isEmpty() ? "" : ". " + result);
     }
 
@@ -170,7 +167,7 @@ final class ResourceExplanation {
         // Advice is also in the findings, one for each.
         if (stalled.isPresent()
                 && (!stalledReason.equals(ADVICE) || cluster.findings().isEmpty())) {
-            String message = printed.take(PrintedSentences.withoutPointer(resource.message("Stalled")));
+            String message = printed.take(kubectl.message(resource, "Stalled"));
             String toDo = toDo("Stalled", stalledReason);
             if (resource.isTrue("Stalled")) {
                 addParagraph(title(stalled.get()), message, toDo);
@@ -179,7 +176,7 @@ final class ResourceExplanation {
             }
         }
         for (FindingStatus finding : cluster.findings()) {
-            String message = Printable.message(finding.message());
+            String message = shown(finding.message());
             if (!printed.rest(message).isEmpty()) {
                 addParagraph(
                         title(finding.reason(), stalledReason),
@@ -194,7 +191,7 @@ final class ResourceExplanation {
                 boolean nodesSayIt = problem.getReason().equals("ChangesPending") && !waiting.isEmpty();
                 addUnlessEmpty(
                         title(problem),
-                        nodesSayIt ? "" : printed.take(resource.message(problem.getType())),
+                        nodesSayIt ? "" : printed.take(kubectl.message(resource, problem.getType())),
                         isBlocked && CONSEQUENCES.contains(problem.getType())
                                 ? ""
                                 : toDo(problem.getType(), problem.getReason()));
@@ -237,26 +234,25 @@ final class ResourceExplanation {
 
     private void addOtherResources(String next) {
         section("Problems of its other resources", others().stream().map(other -> {
-            String message = Printable.message(other.message());
-            String see = "See: kubectl shardwright why " + other.resource()
-                    + (other.namespace() == null ? namespace : " -n " + other.namespace());
+            String message = shown(other.message());
+            String why = (other.namespace() == null ? kubectl : kubectl.in(other.namespace()))
+                    .advised("why", other.resource());
             return other.resource()
                     + (other.reason() == null ? "" : ": " + other.reason())
                     + indented(printed.rest(message).isEmpty() ? "" : message)
-                    + indented(explains(next, other.resource()) ? "" : see);
+                    + indented(next.equals(why) ? "" : "See: " + why);
         }));
         section(
                 "Running",
                 cluster.work().stream()
-                        .map(work -> (work.resource() == null ? "" : work.resource() + ": ")
-                                + Printable.message(work.message()))
+                        .map(work -> (work.resource() == null ? "" : work.resource() + ": ") + shown(work.message()))
                         .filter(work -> !printed.rest(work).isEmpty()));
     }
 
     /** Nodes with the same message share it. */
     private void addNodes() {
         List<String> messages =
-                waiting.stream().map(node -> Printable.message(node.message())).toList();
+                waiting.stream().map(node -> shown(node.message())).toList();
         section(
                 "Nodes that wait (rules: docs/waits.md#the-rules)",
                 IntStream.range(0, waiting.size()).mapToObj(i -> {
@@ -282,8 +278,8 @@ final class ResourceExplanation {
                         && container.path("state").has("running"))
                 .map(container -> new ContainerRun(container.path("lastState")))
                 .filter(run -> run.hasFailed() && run.endedWithinADay())
-                .map(run -> name + " " + run.ending() + ". See: kubectl shardwright logs " + resource.id() + " " + name
-                        + " --previous" + namespace);
+                .map(run -> name + " " + run.ending() + ". See: "
+                        + kubectl.advised("logs", resource.id().toString(), name, "--previous"));
     }
 
     private void addBudgets(List<JsonNode> budgets) {
@@ -302,7 +298,7 @@ final class ResourceExplanation {
                 title,
                 objects.stream()
                         .filter(object -> object.group().equals(group))
-                        .map(object -> object.reason() + " " + object.text()));
+                        .map(object -> object.reason() + " " + shown(object.text())));
     }
 
     private void addBackups() {
@@ -313,19 +309,19 @@ final class ResourceExplanation {
                 && recovery.state() != RecoveryStatus.State.Restoring) {
             addParagraph(
                     "Result of spec.restoreFrom when the cluster was created: " + recovery.state(),
-                    printed.take(Printable.message(recovery.message())),
+                    printed.take(shown(recovery.message())),
                     "");
         }
         RecoveryPoint point = cluster.recoveryPoint();
         if (point == null) {
             return;
         }
-        String message = Printable.message(point.message());
+
         addParagraph(
                 "Recovery after a loss, from SnapshotRepository " + point.repository() + ": "
                         + resource.text("/status/recoveryPoint/outcome")
                         + (Boolean.TRUE.equals(point.untilNextRun()) ? ", until the next run" : ""),
-                printed.take(message),
+                printed.take(shown(point.message())),
                 "");
         if (point.snapshot() != null) {
             addPart(
@@ -335,15 +331,16 @@ final class ResourceExplanation {
         }
         addPart("Overdue at", Printable.message(point.overdueAt()));
         addPart("Earlier run with more documents", Printable.message(point.fuller()));
-        addList("Missing", point.missing(), message);
-        addList("Excluded", point.excluded(), message);
-        addList("Newer than the snapshot", point.newer(), message);
-        addList("Unreadable snapshots", point.unreadable(), message);
-        addPart("What to do", printed.take(Printable.message(point.action())));
+        addList("Missing", point.missing());
+        addList("Excluded", point.excluded());
+        addList("Newer than the snapshot", point.newer());
+        addList("Unreadable snapshots", point.unreadable());
+        addPart("What to do", printed.take(shown(point.action())));
     }
 
-    private void addList(String label, RecoveryPoint.Parts parts, String message) {
-        if (parts != null && !PrintedSentences.has(message, label + ": " + RecoveryParts.text(parts))) {
+    private void addList(String label, RecoveryPoint.Parts parts) {
+        if (parts != null
+                && !printed.rest(label + ": " + RecoveryParts.text(parts)).isEmpty()) {
             addPart(label, RecoveryParts.text(parts));
         }
     }
@@ -363,7 +360,7 @@ final class ResourceExplanation {
                         event -> event.path("lastTimestamp").asText("")))
                 .skip(Math.max(0, events.size() - EVENTS))
                 .forEachOrdered(event -> {
-                    String message = Printable.message(event.path("message").asText());
+                    String message = shown(event.path("message").asText());
                     add(cell(event, "lastTimestamp", 20)
                             + cell(event, "type", 7)
                             + cell(event, "reason", 24)
@@ -387,6 +384,6 @@ final class ResourceExplanation {
     }
 
     private void add(String lines) {
-        screen.append(kubectl.inContext(lines)).append('\n');
+        screen.append(lines).append('\n');
     }
 }

@@ -7,6 +7,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.certificates.CertificateBundle;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
@@ -113,9 +114,10 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
         }
         if (!Labels.annotation(secret, Labels.AUTHORITIES_OF).equals(Optional.of(owner))) {
             return Optional.of("Secret " + name
-                    + " does not allow this cluster to write its authorities. Run: kubectl -n "
-                    + cluster.getMetadata().getNamespace() + " annotate secret " + name + " " + Labels.AUTHORITIES_OF
-                    + "=" + owner + " --overwrite");
+                    + " does not allow this cluster to write its authorities. Run: "
+                    + ClusterCommands.kubectl(
+                            cluster,
+                            "annotate secret " + name + " " + Labels.AUTHORITIES_OF + "=" + owner + " --overwrite"));
         }
         return Optional.empty();
     }

@@ -89,6 +89,6 @@ final class RefusedRequests {
     }
 
     private static String restart(ReconcileResult report, NodePlan node) {
-        return "kubectl -n " + report.cluster().getMetadata().getNamespace() + " delete pod " + node.node();
+        return report.commands().kubectl("delete pod " + node.node());
     }
 }

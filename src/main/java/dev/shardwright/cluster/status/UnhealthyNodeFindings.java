@@ -159,7 +159,7 @@ final class UnhealthyNodeFindings {
             return "Do not delete the pod: its claim " + Names.claim(node.node())
                     + " is being deleted, so its volume would be deleted too";
         }
-        return "Restart it with `kubectl -n " + report.cluster().getMetadata().getNamespace() + " delete pod "
-                + node.node() + options + "`. This is safe: its volume is kept";
+        return "Restart it with `" + report.commands().kubectl("delete pod " + node.node() + options)
+                + "`. This is safe: its volume is kept";
     }
 }

@@ -10,6 +10,7 @@ import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.lifecycle.PlannedStep;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -131,9 +132,10 @@ public record LifecycleStatusFactory(IndexLifecycle resource, Instant now) {
 
     private String toEstimate(String index, IndexFacts facts) {
         return AgeRule.lacksRollover(index, facts) && facts.estimates().containsKey(index)
-                ? ". To apply the rules from that time, which can delete these indices at once, create this resource again:"
-                        + " kubectl -n " + resource.getMetadata().getNamespace() + " get eslife "
-                        + resource.getMetadata().getName() + " -o yaml | kubectl replace --force -f -"
+                ? ". To apply the rules from that time, which can delete these indices at once, create this resource again: "
+                        + ClusterCommands.kubectl(
+                                resource, "get eslife " + resource.getMetadata().getName() + " -o yaml")
+                        + " | " + ClusterCommands.kubectl(resource, "replace --force --filename=-")
                 : "";
     }
 

@@ -439,7 +439,8 @@ public final class MigrationStatusFactory {
                 ? ". The Migration is kept until they accept writes. To delete it now: kubectl annotate"
                         + " migrations.shardwright.dev "
                         + migration.getMetadata().getName() + " "
-                        + Labels.FORCE_DELETE + "=true. An event then says how to open them"
+                        + Labels.FORCE_DELETE + "=true -n "
+                        + migration.getMetadata().getNamespace() + ". An event then says how to open them"
                 : "";
         return Optional.of(condition(
                 SOURCE_WRITABLE,

@@ -40,18 +40,16 @@ class RecipesTest {
         assertThat(mistakes).isEmpty();
     }
 
-    /** In the plain text of the plugin and the console, a command ends with its namespace. */
     @Test
     void eachCommandInTheAdviceExists() throws IOException {
-        List<String> commands = Pattern.compile("kubectl .*?-n <namespace>")
+        List<String> commands = Pattern.compile("`kubectl .*?`")
                 .matcher(Files.readString(Path.of("src/main/resources/dev/shardwright/command-line/advice.txt")))
                 .results()
                 .map(MatchResult::group)
                 .distinct()
                 .toList();
 
-        assertThat(commands).hasSizeGreaterThan(20).allSatisfy(command -> assertThat(
-                        check.mistakes("`" + command + "`"))
+        assertThat(commands).hasSizeGreaterThan(20).allSatisfy(command -> assertThat(check.mistakes(command))
                 .isEmpty());
     }
 

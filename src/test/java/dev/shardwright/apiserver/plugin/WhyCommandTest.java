@@ -41,9 +41,12 @@ class WhyCommandTest {
                 verdict:
                   state: NeedsAction
                   cause: "essched/nightly: the schedule has 4 fields"
+                  message: the schedule has 4 fields
+                  resource: essched/nightly
+                  namespace: shop
                   command: kubectl shardwright why essched/nightly -n shop
                   problems:
-                  - {resource: essched/nightly, reason: InvalidSchedule, message: the schedule has 4 fields}
+                  - {resource: essched/nightly, namespace: shop, reason: InvalidSchedule, message: the schedule has 4 fields}
                   - {resource: esuser/app, namespace: apps, reason: RoleMissing, message: no role writer}
                 work: [{resource: esrestore/back, message: "restoring orders, 28 %", percent: 28}]""", READY, NO_ACTION);
 
@@ -67,13 +70,13 @@ class WhyCommandTest {
         String cause = "no bucket " + "with a long name ".repeat(30) + "exists. Create it";
         cluster(
                 """
-                verdict: {state: NeedsAction, cause: "%s", command: kubectl shardwright why es -n shop}
+                verdict: {state: NeedsAction, cause: "%s", message: "%2$s", command: kubectl shardwright why es -n %3$s}
                 recovery: {state: Waiting, message: "%2$s"}
                 plan: [{node: es-node-0, intent: Keep, state: Joining, message: "%2$s"}]
                 findings:
                 - {check: Recovery, reason: RecoveryBlocked, message: "%2$s"}
                 - {check: Setup, reason: ActionRecommended, message: grant a role}
-                - {check: Evictions, reason: ActionRecommended, message: add a node}""".formatted(ShortText.of(cause, 300), cause).replace("…", "\\u2026"),
+                - {check: Evictions, reason: ActionRecommended, message: add a node}""".formatted(ShortText.of(cause, 300), cause, user.namespace()).replace("…", "\\u2026"),
                 "Ready False Recovering a node starts; red: " + cause,
                 "Stalled True RecoveryBlocked " + cause);
         user.create("""
@@ -102,7 +105,7 @@ class WhyCommandTest {
     void adviceIsSaidOnceAndNotUnderStalled() {
         String action = "most data is gone. Restore it";
         cluster("""
-                verdict: {state: Healthy, cause: "3/3 nodes are ready. Advice: %1$s"}
+                verdict: {state: Healthy, cause: "3/3 nodes are ready. Advice: %1$s", message: 3/3 nodes are ready}
                 recoveryPoint: {repository: backups, outcome: Stops, action: %1$s}
                 findings: [{check: Backups, reason: ActionRecommended, message: %1$s}]""".formatted(action), READY, "Stalled False ActionRecommended " + action);
 
@@ -177,6 +180,25 @@ class WhyCommandTest {
         assertThat(why("esuser/guest"))
                 .contains("What to do: make the cluster available")
                 .doesNotContain("kubectl", "<");
+    }
+
+    @Test
+    void aCommandGetsTheContextOnceAndOtherTextStaysAsItIs() {
+        String message = "sort -n fails. Run kubectl delete pod a -n shop. Or: kubectl delete pod a -n shop2";
+        cluster(
+                "verdict: {state: NeedsAction, cause: '" + message + "', command: kubectl shardwright why es -n "
+                        + user.namespace() + "}",
+                READY,
+                "Stalled True NodeUnhealthy " + message);
+        String context =
+                "--context=" + user.kubectl("config", "current-context").strip();
+
+        assertThat(why("es", context))
+                .startsWith(
+                        "es: NeedsAction: sort -n fails. Run kubectl delete pod a -n shop %s. Or: kubectl delete pod a -n shop2 %1$s\n"
+                                .formatted(context))
+                .containsOnlyOnce("sort -n")
+                .doesNotContain("Next:");
     }
 
     @Test

@@ -61,7 +61,7 @@ class CredentialsRuleTest {
     void secretWithoutAddressIsRefusedWithTheCommandThatAddsIt() {
         Secret old = new SecretBuilder(secret("")).withData(null).build();
         assertThat(CredentialsRule.refusal(old, ADDRESS)).get().asString().endsWith("""
-                kubectl patch secret login -n ns --type merge -p '{"stringData":{"url":"https://es.example.org:9200"}}'""");
+                kubectl patch secret login --type merge -p '{"stringData":{"url":"https://es.example.org:9200"}}' -n ns""");
     }
 
     @Test

@@ -26,7 +26,7 @@ class UnhealthyNodeFindingsTest {
     void volumeComesFirstAndThenTheCommand() {
         assertThat(stalled(answering(alone(FailureKind.NO_MASTER), State.VOLUME_FAILS, 0)))
                 .startsWith(UNHEALTHY + " cannot write to its volume")
-                .contains("delete pod es-all-0`", "its volume is kept");
+                .contains("delete pod es-all-0 -n ns`", "its volume is kept");
     }
 
     @Test
@@ -133,7 +133,7 @@ class UnhealthyNodeFindingsTest {
         ReconcileResult report = afterTheLimit(scene);
 
         assertNoFinding(scene);
-        assertThat(Reports.text(report, "Stalled")).startsWith(UNHEALTHY).contains("delete pod es-all-0`");
+        assertThat(Reports.text(report, "Stalled")).startsWith(UNHEALTHY).contains("delete pod es-all-0 -n ns`");
     }
 
     @Test

@@ -60,7 +60,8 @@ class VerdictAndWorkTest {
     @Test
     void aClusterWithoutBackupsIsHealthyAndStaysTheSame() {
         assertThat(next(three()))
-                .isEqualTo(new Verdict(Healthy, "3/3 nodes are ready, and the health is green", null, List.of()));
+                .isEqualTo(new Verdict(
+                        Healthy, "3/3 nodes are ready, and the health is green", null, null, null, null, List.of()));
         ElasticClusterStatus first = status;
         next(three());
         assertThat(status).isEqualTo(first);

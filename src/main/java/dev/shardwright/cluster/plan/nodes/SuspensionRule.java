@@ -2,6 +2,7 @@ package dev.shardwright.cluster.plan.nodes;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -97,7 +98,7 @@ public final class SuspensionRule {
 
     /** What only the user can accept. */
     private Optional<String> risk(Pod pod, StatefulSet set) {
-        String accept = isPrepared(set) ? ". Run " + kubectl() + " delete pod " + node + " to accept this" : "";
+        String accept = isPrepared(set) ? ". Run " + kubectl("delete pod " + node) + " to accept this" : "";
         if (!Observation.revisionOf(pod).equals(Observation.revisionOf(set))) {
             return Optional.of("its new pod would get the change of the spec that is under way, with version "
                     + Observation.versionOf(set.getSpec().getTemplate().getMetadata()) + accept);
@@ -120,7 +121,7 @@ public final class SuspensionRule {
         }
         return node + " is suspended. Shards without a copy on another node are unavailable"
                 + (isNeededForMajority(pod) ? ", and no majority of the master nodes is ready" : "")
-                + ". To reach its volume: " + kubectl() + " exec -it " + node + " -c " + SuspendedPod.NAME
+                + ". To reach its volume: " + kubectl("exec -it " + node + " -c " + SuspendedPod.NAME)
                 + " -- bash (see docs/repair-a-shard.md)";
     }
 
@@ -164,11 +165,12 @@ public final class SuspensionRule {
     private Problem problem(String state) {
         return new Problem(
                 ConditionReason.NodeSuspended,
-                state + ". Run " + kubectl() + " annotate esc "
-                        + cluster.getMetadata().getName() + " " + Labels.SUSPEND + "- to end the suspension");
+                state + ". Run "
+                        + kubectl("annotate esc " + cluster.getMetadata().getName() + " " + Labels.SUSPEND + "-")
+                        + " to end the suspension");
     }
 
-    private String kubectl() {
-        return "kubectl -n " + cluster.getMetadata().getNamespace();
+    private String kubectl(String arguments) {
+        return ClusterCommands.kubectl(cluster, arguments);
     }
 }

@@ -4,6 +4,7 @@ import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import java.util.ArrayList;
@@ -55,9 +56,9 @@ public final class RecoveryAdvice {
                 + (pipelines.isEmpty() ? "" : ". These pipelines need it, and fail: " + list(pipelines))
                 + aboutEnrich(parts)
                 + ". See status.leftOut of the Restore, and docs/restores.md#what-a-recovery-has-left-out."
-                + " When it is back, or if you do not need it: kubectl -n "
-                + restore.getMetadata().getNamespace() + " delete esrestore "
-                + restore.getMetadata().getName();
+                + " When it is back, or if you do not need it: "
+                + ClusterCommands.kubectl(
+                        restore, "delete esrestore " + restore.getMetadata().getName());
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.directory.RecoveryState;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.ShortList;
@@ -224,8 +225,8 @@ public record RecoveryRule(
         int overridden = restore.getStatus().overridden().size();
         String list = overridden == 0 || Labels.isTrue(cluster, Labels.ISOLATED)
                 ? ""
-                : ". List the overridden settings (" + overridden + "): kubectl -n "
-                        + restore.getMetadata().getNamespace() + " describe esrestore " + name(restore);
+                : ". List the overridden settings (" + overridden + "): "
+                        + ClusterCommands.kubectl(restore, "describe esrestore " + name(restore));
         return step(State.Restored, name(restore), result(restore) + leftOut + list + remark, false);
     }
 
@@ -349,8 +350,7 @@ public record RecoveryRule(
     private String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
         return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
                 + " was not restored: " + ShortText.of(result(failed), 650)
-                + ". To try again: kubectl -n " + failed.getMetadata().getNamespace() + " delete esrestore "
-                + name(failed)
+                + ". To try again: " + ClusterCommands.kubectl(failed, "delete esrestore " + name(failed))
                 + (choice.alternatives().isEmpty()
                         ? ". There is no earlier snapshot"
                         : ". For an earlier one, set spec.restoreFrom."

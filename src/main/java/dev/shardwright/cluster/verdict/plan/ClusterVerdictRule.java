@@ -49,8 +49,17 @@ public final class ClusterVerdictRule {
     private final ElasticClusterStatus status;
     private final List<Referrer> referrers;
 
-    /** One state that applies. */
-    private record Claim(State state, String cause, String command) {}
+    /**
+     * One state that applies.
+     *
+     * @param message the cause without the name of its resource, and without advice
+     * @param other the resource that is the cause, unless it is the cluster
+     */
+    private record Claim(State state, String cause, String command, String message, Optional<Referrer> other) {
+        Claim(State state, String cause, String command) {
+            this(state, cause, command, cause, Optional.empty());
+        }
+    }
 
     private ClusterVerdictRule(ObjectMeta cluster, ElasticClusterStatus status, List<Referrer> all) {
         this.cluster = cluster;
@@ -91,19 +100,28 @@ public final class ClusterVerdictRule {
                 .flatMap(claims -> claims)
                 .min(Comparator.comparing(Claim::state))
                 .orElseThrow();
+        String cause = ShortText.firstSentences(worst.cause(), LONGEST_CAUSE);
         return new Verdict(
                 worst.state(),
-                ShortText.firstSentences(worst.cause(), LONGEST_CAUSE),
+                cause,
+                cause.equals(worst.message()) ? null : Conditions.shortened(worst.message()),
+                worst.other().map(Referrer::resource).orElse(null),
+                worst.other().map(this::otherNamespace).orElse(null),
                 worst.command(),
                 referrers.stream()
                         .filter(Referrer::isProblem)
                         .limit(MOST)
                         .map(other -> new Verdict.Problem(
                                 other.resource(),
-                                other.namespace().equals(cluster.getNamespace()) ? null : other.namespace(),
+                                otherNamespace(other),
                                 other.reason(),
                                 ShortText.firstSentences(other.message(), LONGEST_PROBLEM)))
                         .toList());
+    }
+
+    /** Null if it is that of the cluster. */
+    private String otherNamespace(Referrer other) {
+        return other.namespace().equals(cluster.getNamespace()) ? null : other.namespace();
     }
 
     private Optional<Claim> outage() {
@@ -211,7 +229,12 @@ public final class ClusterVerdictRule {
                 + ("yellow".equals(status.health()) ? ", because a replica needs a second data node" : "");
         return condition(ConditionType.Stalled)
                 .filter(ConditionReason.ActionRecommended::isOf)
-                .map(advice -> own(State.Healthy, cause + ". Advice: " + advice.getMessage()))
+                .map(advice -> new Claim(
+                        State.Healthy,
+                        cause + ". Advice: " + advice.getMessage(),
+                        onCluster("why"),
+                        cause,
+                        Optional.empty()))
                 .orElseGet(() -> new Claim(State.Healthy, cause, null));
     }
 
@@ -219,7 +242,9 @@ public final class ClusterVerdictRule {
         return new Claim(
                 other.state(),
                 other.resource() + ": " + other.message(),
-                other.isProblem() ? command("why " + other.resource(), other.namespace()) : null);
+                other.isProblem() ? command("why " + other.resource(), other.namespace()) : null,
+                other.message(),
+                Optional.of(other));
     }
 
     private Claim own(State state, String cause) {

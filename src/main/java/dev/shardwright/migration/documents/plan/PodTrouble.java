@@ -55,8 +55,8 @@ public final class PodTrouble {
     }
 
     private static String stopped(String pod, ContainerStatus container, String place) {
-        return "pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod + place + " -c "
-                + container.getName();
+        return "pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod + " -c "
+                + container.getName() + place;
     }
 
     public static boolean lacksPods(Job job, List<Pod> pods) {

@@ -7,6 +7,7 @@ import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotSpec;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.snapshot.Cron;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ record RenewalAdvice(
         if (!renewing.isEmpty()) {
             String name =
                     renewing.stream().map(NextRuns::name).sorted().findFirst().orElseThrow();
-            return "The runs of SnapshotSchedule " + name + " do not succeed: correct what kubectl -n "
-                    + repository.getMetadata().getNamespace() + " describe essched " + name + " reports";
+            return "The runs of SnapshotSchedule " + name + " do not succeed: correct what "
+                    + ClusterCommands.kubectl(repository, "describe essched " + name) + " reports";
         }
         Optional<String> earlier = series.map(PastRuns.Series::name).map(name -> ShortText.of(name, 255));
         if (series.filter(PastRuns.Series::isPolicy).isPresent()

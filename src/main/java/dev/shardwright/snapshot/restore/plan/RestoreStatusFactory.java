@@ -188,7 +188,8 @@ public final class RestoreStatusFactory {
     public RestoreStatus leaving(String why) {
         String message = ShortText.withFullStop(why) + " This Restore is being deleted. It is kept until the"
                 + " settings of the restored indices are set back. To delete it without that: kubectl annotate"
-                + " restores.shardwright.dev " + resource.getMetadata().getName() + " " + Labels.FORCE_DELETE + "=true";
+                + " restores.shardwright.dev " + resource.getMetadata().getName() + " " + Labels.FORCE_DELETE
+                + "=true -n " + resource.getMetadata().getNamespace();
         return with(at(Step.PuttingBack).waitingFor(why), "False", SnapshotReason.DeletionPending, message);
     }
 

@@ -52,7 +52,7 @@ class RecoveryAdviceTest {
                 .singleElement()
                 .asString()
                 .contains("the feature enrich", "add-user, outer", "_execute", "restartTrigger", "snapshot nightly")
-                .endsWith("kubectl -n shop delete esrestore es-recovery-1");
+                .endsWith("kubectl delete esrestore es-recovery-1 -n shop");
     }
 
     @ParameterizedTest

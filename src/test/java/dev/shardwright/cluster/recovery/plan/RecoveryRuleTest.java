@@ -322,7 +322,7 @@ class RecoveryRuleTest {
         Restore restore = restores.getFirst();
         restore.setStatus(
                 restore.getStatus().toBuilder().overridden(List.of("a", "b")).build());
-        assertThat(next(repository).status().message()).contains("settings (2): kubectl -n ns describe esrestore es-");
+        assertThat(next(repository).status().message()).contains("settings (2): kubectl describe esrestore es-");
     }
 
     @Test

@@ -174,7 +174,7 @@ class CopyJobTest {
             3 | {phase: Failed}                                                                      | has 0 of 3 pods
             3 | {phase: Pending}                                                                     | kubectl describe pod p -n ns
             3 | {containerStatuses: [{name: copy, restartCount: 0, state: {waiting: {reason: ErrImagePull}}}]}   | (ErrImagePull)
-            3 | {containerStatuses: [{name: copy, restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}}]} | kubectl logs --previous p -n ns -c copy
+            3 | {containerStatuses: [{name: copy, restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}}]} | kubectl logs --previous p -c copy -n ns
             3 | {containerStatuses: [{name: a, state: {running: {}}}, {name: copy, state: {terminated: {}}}]} | -c copy
             3 | {containerStatuses: [{name: a, state: {terminated: {}}}, {name: copy, restartCount: 0, state: {running: {}}}]} |
             3 | {initContainerStatuses: [{name: a, state: {terminated: {exitCode: 1}}}]}             | -c a
