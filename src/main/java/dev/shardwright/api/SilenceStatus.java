@@ -19,4 +19,7 @@ public record SilenceStatus(
         @JsonPropertyDescription(
                 "A digest of the last `kubectl rollout restart` of its pool before that time. Only a later"
                         + " one lets the operator replace the node. Absent if there was none.")
-        String rolloutRestart) {}
+        String rolloutRestart,
+
+        @JsonPropertyDescription("The same for a request to restart only this node.")
+        String nodeRestart) {}

@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.PodRestart;
 import dev.shardwright.cluster.resources.revision.PodInputs;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -82,6 +84,15 @@ public final class Pods {
 
     public Pods createdAt(String time) {
         pod.editMetadata().withCreationTimestamp(time).endMetadata();
+        return this;
+    }
+
+    /** A user has requested the restart of this pod at this time. */
+    public Pods restartRequestedAt(Instant time) {
+        pod.editMetadata()
+                .addToAnnotations(
+                        Labels.RESTART, PodRestart.request(pod.buildMetadata().getUid(), time))
+                .endMetadata();
         return this;
     }
 

@@ -4,6 +4,7 @@ import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILAB
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
@@ -154,6 +155,33 @@ class WhatRunsTest {
 
         kubectl(namespace, "scale", SET, "--replicas=2");
         awaitEvent(cluster, "was scaled to 2");
+        namespace.delete();
+    }
+
+    @Test
+    @DisplayName("restart NAME POD restarts that node once, and no other")
+    void oneNode(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        TestNamespace namespace = namespaces.open("one-node");
+        Cluster cluster = namespace
+                .apply(ClusterManifest.load("single").put("/nodePools/0/replicas", "2"))
+                .awaitSettled(Cluster.FORMATION);
+        Map<String, String> first = cluster.incarnations();
+
+        assertThat(Command.run(
+                        BuiltPlugin.program().toString(),
+                        "restart",
+                        "single",
+                        "single-node-1",
+                        "--wait",
+                        "-n",
+                        namespace.name()))
+                .endsWith("single-node-1 has restarted, and is ready.");
+
+        Map<String, String> second = cluster.incarnations();
+        assertThat(second.get("single-node-0")).isNotNull().isEqualTo(first.get("single-node-0"));
+        assertThat(second.get("single-node-1")).isNotEqualTo(first.get("single-node-1"));
+        staysAsItIs(cluster, second);
         namespace.delete();
     }
 

@@ -89,6 +89,8 @@ public final class Labels {
 
     /** Annotation in a pod template, by {@code kubectl rollout restart}. */
     public static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
+    /** Annotation on a pod, by a user: a request to restart it. The value begins with the UID of that pod. */
+    public static final String RESTART = Names.GROUP + "/restart";
     /** Annotation on a StatefulSet: the value of {@link #RESTARTED_AT} that restarts no pod, because it was there first. */
     public static final String IGNORED_RESTART = Names.GROUP + "/ignored-restart";
     /** Annotation on a StatefulSet without pods: how many nodes it had before the cluster was hibernated. */

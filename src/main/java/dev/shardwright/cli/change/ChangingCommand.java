@@ -68,11 +68,15 @@ abstract class ChangingCommand extends KubectlCommand {
             parent = parent.putObject(field);
         }
         parent.set(path.getLast(), value);
-        ResourceName id = before.id();
+        patch(before.id().kind().type(), before.id().name(), patch);
+    }
+
+    /** Merges the patch into an object. A dry run prints the result. */
+    final void patch(String type, String name, JsonNode patch) {
         JsonNode changed = kubectl.start(
                         "patch",
-                        id.kind().type(),
-                        id.name(),
+                        type,
+                        name,
                         "--type=merge",
                         "-p",
                         patch.toString(),

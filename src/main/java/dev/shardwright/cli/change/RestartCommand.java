@@ -18,18 +18,25 @@ import picocli.CommandLine.Option;
 
 /** The command {@code restart}. */
 @Command(
-        customSynopsis = "kubectl shardwright restart NAME",
+        customSynopsis = "kubectl shardwright restart NAME [POD]",
         description = {
             "It sets spec.update.restartTrigger, or for a Kibana an annotation of its pods.",
+            "With a POD, it restarts only that node, and sets an annotation of that pod.",
             "For the nodes of one pool: kubectl rollout restart statefulset/NAME-POOL"
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  kubectl shardwright restart search --wait", "  kubectl shardwright restart eskb/search"})
+        footer = {
+            "  kubectl shardwright restart search --wait",
+            "  kubectl shardwright restart search search-data-2",
+            "  kubectl shardwright restart eskb/search"
+        })
 public final class RestartCommand extends ChangingCommand {
     private final String trigger = Timestamps.text(Instant.now());
 
     @Option(names = "--wait", description = "show the progress, and wait until all nodes are back")
     boolean waits;
+
+    private Optional<NodeRestart> node = Optional.empty();
 
     public RestartCommand(Computer computer) {
         super(computer, OwnKind.ElasticCluster, OwnKind.Kibana);
@@ -41,20 +48,26 @@ public final class RestartCommand extends ChangingCommand {
         if (waits) {
             requireUnpaused(before, "restart");
         }
-        set(before, field(before), new TextNode(trigger));
+        node = operands().stream()
+                .skip(1)
+                .findFirst()
+                .map(pod -> NodeRestart.of(kubectl, before, ResourceName.withoutType(pod)));
+        node.ifPresentOrElse(
+                one -> patch("pod", one.pod(), one.patch()), () -> set(before, field(before), new TextNode(trigger)));
     }
 
     @Override
     void finish(StoredResource before) {
         String who = before.id().toString();
+        String subject = node.map(NodeRestart::pod).orElse(who);
         if (waits) {
             waitFor(before.id(), this::hasRestarted, Optional.of(before));
-            computer.print(who + " has restarted, and is ready.");
+            computer.print(subject + " has restarted, and is ready.");
         } else if (before.isPaused()) {
             computer.print(who + " is paused, so the restart has not begun. It restarts after: "
                     + kubectl.advised("resume", who));
         } else {
-            computer.print(who + " restarts as soon as the rules of the operator allow it. To follow it: "
+            computer.print(subject + " restarts as soon as the rules of the operator allow it. To follow it: "
                     + kubectl.advised("status", who, "--watch"));
             if (before.isTrue("Stalled")) {
                 computer.print("This problem can hold the restart: " + kubectl.message(before, "Stalled"));
@@ -86,6 +99,9 @@ public final class RestartCommand extends ChangingCommand {
                 || !now.isTrue("Ready")
                 || now.nodes().stream().anyMatch(node -> node.intent() == NodePlanStatus.Intent.Restart)) {
             return false;
+        }
+        if (node.isPresent()) {
+            return node.get().isDone(now);
         }
         // If Git has taken the trigger back, there is no change left either.
         JsonNode value = now.json().path("spec");

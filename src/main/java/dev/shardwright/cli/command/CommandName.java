@@ -39,7 +39,7 @@ enum CommandName {
     BACKUP(Section.BACKUPS, "Takes a snapshot now, as the schedule of the cluster would"),
     SNAPSHOTS(Section.BACKUPS, "Lists the snapshots in the storage of a SnapshotRepository, or of a cluster"),
     RESTORE(Section.BACKUPS, "Brings indices or data streams back from a snapshot"),
-    RESTART(Section.CHANGE, "Restarts all nodes, one after the other, by the rules of the operator"),
+    RESTART(Section.CHANGE, "Restarts one node, or all one after the other, by the rules of the operator"),
     STOP(Section.CHANGE, "Stops all nodes of a cluster, and keeps their data"),
     START(Section.CHANGE, "Starts a stopped cluster with its data"),
     PAUSE(Section.CHANGE, "Keeps the operator from changing a resource. The nodes keep running"),

@@ -14,6 +14,11 @@ public enum RestartReason {
             "RolloutRestart: kubectl rollout restart has requested its restart",
             "RolloutRestart: is restarted as kubectl rollout restart has requested",
             "kubectl rollout restart has requested it"),
+    /** A user has requested the restart of this pod. */
+    NodeRequested(
+            "NodeRestart: a user has requested its restart",
+            "NodeRestart: is restarted as a user has requested",
+            "a user has requested it"),
     /** The node did not reload changed secure settings while it ran. */
     SecureSettings(
             "SecureSettings: it could not reload the changed secure settings",

@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ordinals;
+import dev.shardwright.base.kubernetes.PodRestart;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -175,7 +176,9 @@ public final class NodeInventory {
                 .isPresent()) {
             return Optional.of(RestartReason.SecureSettings);
         }
-        return claim.filter(c -> VolumeResize.isDue(pod, c, now)).map(c -> RestartReason.VolumeResize);
+        return claim.filter(c -> VolumeResize.isDue(pod, c, now))
+                .map(c -> RestartReason.VolumeResize)
+                .or(() -> PodRestart.of(pod).map(request -> RestartReason.NodeRequested));
     }
 
     private List<ChangedField> changes(NodePool pool, Pod pod) {
@@ -254,7 +257,12 @@ public final class NodeInventory {
     private Optional<Silence> silence(Pod pod, String pool, Intent intent) {
         Optional<String> revision = intent == Intent.Remove ? Optional.empty() : Optional.of(revisions.get(pool));
         return Silence.of(
-                pod, masterLacks(pod), () -> Silence.Requests.of(cluster, pool, revision, seen), cluster, seen, now);
+                pod,
+                masterLacks(pod),
+                () -> Silence.Requests.of(cluster, pod, pool, revision, seen),
+                cluster,
+                seen,
+                now);
     }
 
     /** A pod that has become ready since the last answer has joined meanwhile. Kubernetes has no fractions of a second. */

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.problems;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SilenceStatus;
 import dev.shardwright.base.kubernetes.Digest;
+import dev.shardwright.base.kubernetes.PodRestart;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * counts as a decision about this node. If the status is lost, the silence begins again, and nothing has been requested.
  *
  * @param before what users had requested when it was noticed
- * @param isRequested whether a user has since changed the spec of the node, run kubectl rollout restart or deleted its claim
+ * @param isRequested whether a user has since changed the spec of the node, requested its restart or deleted its claim
  */
 public record Silence(Instant since, Requests before, boolean isRequested) {
 
@@ -34,23 +35,28 @@ public record Silence(Instant since, Requests before, boolean isRequested) {
      *
      * @param required a digest of what the spec requires of it. It also changes without a user, for example with a Secret
      * @param rolloutRestart a digest of the last kubectl rollout restart of its pool
+     * @param nodeRestart a digest of the last request to restart its pod
      */
-    public record Requests(long generation, String required, Optional<String> rolloutRestart) {
+    public record Requests(
+            long generation, String required, Optional<String> rolloutRestart, Optional<String> nodeRestart) {
 
         /** @param revision that of the spec; empty if the node is no longer in the spec */
-        public static Requests of(ElasticCluster cluster, String pool, Optional<String> revision, Observation seen) {
+        public static Requests of(
+                ElasticCluster cluster, Pod pod, String pool, Optional<String> revision, Observation seen) {
             String trigger =
                     Objects.requireNonNullElse(cluster.getSpec().update().restartTrigger(), "");
             return new Requests(
                     Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L),
                     revision.orElseGet(() -> Digest.shortOf(List.of(trigger))),
-                    seen.statefulSet(pool).flatMap(RestartRequest::last).map(Digest::shortOf));
+                    seen.statefulSet(pool).flatMap(RestartRequest::last).map(Digest::shortOf),
+                    PodRestart.of(pod).map(Digest::shortOf));
         }
 
         /** Whether a user has requested something since the earlier ones. */
         boolean hasNewSince(Requests earlier) {
             return (generation > earlier.generation && !required.equals(earlier.required))
-                    || (rolloutRestart.isPresent() && !rolloutRestart.equals(earlier.rolloutRestart));
+                    || (rolloutRestart.isPresent() && !rolloutRestart.equals(earlier.rolloutRestart))
+                    || (nodeRestart.isPresent() && !nodeRestart.equals(earlier.nodeRestart));
         }
     }
 
@@ -111,8 +117,11 @@ public record Silence(Instant since, Requests before, boolean isRequested) {
         if (status.generation() == null || status.required() == null) {
             return Optional.empty();
         }
-        Requests before =
-                new Requests(status.generation(), status.required(), Optional.ofNullable(status.rolloutRestart()));
+        Requests before = new Requests(
+                status.generation(),
+                status.required(),
+                Optional.ofNullable(status.rolloutRestart()),
+                Optional.ofNullable(status.nodeRestart()));
         return Timestamps.parse(status.since()).map(since -> new Silence(since, before, false));
     }
 
@@ -130,6 +139,10 @@ public record Silence(Instant since, Requests before, boolean isRequested) {
 
     public SilenceStatus toStatus() {
         return new SilenceStatus(
-                Timestamps.text(since), before.generation, before.required, before.rolloutRestart.orElse(null));
+                Timestamps.text(since),
+                before.generation,
+                before.required,
+                before.rolloutRestart.orElse(null),
+                before.nodeRestart.orElse(null));
     }
 }

@@ -81,7 +81,7 @@ public final class MinReadyRule {
                 + (time.interruptions() > 0 ? ". The time starts again each time that node is not ready" : "");
     }
 
-    /** The other reasons for a restart are repairs. */
+    /** The other reasons for a restart are repairs, or bring no change. */
     private static boolean isOutdated(NodeView node) {
         return node.restartsForSpec() || node.restart().equals(Optional.of(RestartReason.Requested));
     }

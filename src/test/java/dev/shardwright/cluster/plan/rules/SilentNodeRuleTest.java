@@ -174,6 +174,17 @@ class SilentNodeRuleTest {
         assertThat(restartedAt(scene, "later").replaced()).containsExactly(NODE);
     }
 
+    @Test
+    void laterRequestForTheNodeReplacesItButAnEarlierOneDoesNot() {
+        Scene scene = answering(dropped(), State.SILENT, 60)
+                .pod(NODE, pod -> UnhealthyScene.noLongerReady(pod).restartRequestedAt(NOW.minusSeconds(90)))
+                .reconciledBefore(60);
+        assertThat(scene.blockedBy(NODE)).contains(NodeRule.NodeSilent);
+
+        scene.pod(NODE, pod -> UnhealthyScene.noLongerReady(pod).restartRequestedAt(NOW));
+        assertThat(scene.replaced()).containsExactly(NODE);
+    }
+
     @ParameterizedTest
     @CsvSource({"SILENT, 20, 20", "NO_MASTER, 5, 600", "ANSWERS, 5, 600"})
     void requestDoesNotHitAShortPauseOrANodeThatHasJustWoken(State state, int answerAge, int silenceAge) {
