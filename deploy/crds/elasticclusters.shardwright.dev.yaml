@@ -1680,6 +1680,10 @@ spec:
                           generation:
                             description: The generation of the spec at that time.
                             type: integer
+                          nodeRestart:
+                            description: The same for a request to restart only this
+                              node.
+                            type: string
                           required:
                             description: A digest of what that generation required
                               of the node. Only a later generation that requires something
@@ -1971,6 +1975,26 @@ spec:
                         type: string
                       type: array
                   type: object
+                remedies:
+                  description: "Each command that the messages of this status advise,\
+                    \ once. Programs read this, and not the messages."
+                  items:
+                    properties:
+                      command:
+                        description: "The command, as a list of words without quotes."
+                        items:
+                          type: string
+                        type: array
+                      description:
+                        description: "What the command does, and what that costs.\
+                          \ Absent if a message says it."
+                        type: string
+                      text:
+                        description: The command as the messages of this status write
+                          it. Absent if it has a description.
+                        type: string
+                    type: object
+                  type: array
                 snapshotProgress:
                   description: "The progress of each running restore, and of the oldest\
                     \ running snapshot of each repository, for which later ones wait.\
@@ -2099,6 +2123,14 @@ spec:
                       description: A command for the next step. Absent if there is
                         nothing to do.
                       type: string
+                    message:
+                      description: "The whole cause, without the name of its resource\
+                        \ and without advice. Absent if it equals cause."
+                      type: string
+                    namespace:
+                      description: The namespace of that resource. Absent if it is
+                        that of the cluster.
+                      type: string
                     problems:
                       description: "The other resources that refer to the cluster\
                         \ and need attention, the most urgent first; at most 20."
@@ -2120,6 +2152,10 @@ spec:
                             type: string
                         type: object
                       type: array
+                    resource:
+                      description: "The other resource that is the cause, for example\
+                        \ essched/nightly."
+                      type: string
                     state:
                       description: "The first that applies. Unavailable: the cluster\
                         \ is red or does not answer, and not as planned. NeedsAction:\

@@ -201,6 +201,26 @@ spec:
                 observedGeneration:
                   description: The metadata.generation to which this status belongs.
                   type: integer
+                remedies:
+                  description: "Each command that the messages of this status advise,\
+                    \ once. Programs read this, and not the messages."
+                  items:
+                    properties:
+                      command:
+                        description: "The command, as a list of words without quotes."
+                        items:
+                          type: string
+                        type: array
+                      description:
+                        description: "What the command does, and what that costs.\
+                          \ Absent if a message says it."
+                        type: string
+                      text:
+                        description: The command as the messages of this status write
+                          it. Absent if it has a description.
+                        type: string
+                    type: object
+                  type: array
                 secretName:
                   description: "The Secret for the application, when it has a password\
                     \ or an API key."

@@ -627,11 +627,36 @@ spec:
                               type: string
                             type: array
                           description:
-                            description: "What the command does, and what that costs."
+                            description: "What the command does, and what that costs.\
+                              \ Absent if a message says it."
+                            type: string
+                          text:
+                            description: The command as the messages of this status
+                              write it. Absent if it has a description.
                             type: string
                         type: object
                       type: array
                   type: object
+                remedies:
+                  description: "Each command that the messages of this status advise,\
+                    \ once. Programs read this, and not the messages."
+                  items:
+                    properties:
+                      command:
+                        description: "The command, as a list of words without quotes."
+                        items:
+                          type: string
+                        type: array
+                      description:
+                        description: "What the command does, and what that costs.\
+                          \ Absent if a message says it."
+                        type: string
+                      text:
+                        description: The command as the messages of this status write
+                          it. Absent if it has a description.
+                        type: string
+                    type: object
+                  type: array
                 replaced:
                   description: "For spec.conflict Replace: the copies that have the\
                     \ documents of the replaced indices. They stay until you delete\

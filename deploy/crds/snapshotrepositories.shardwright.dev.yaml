@@ -966,6 +966,26 @@ spec:
                   description: "Digest of the last registration. When it changes,\
                     \ the repository is registered again."
                   type: string
+                remedies:
+                  description: "Each command that the messages of this status advise,\
+                    \ once. Programs read this, and not the messages."
+                  items:
+                    properties:
+                      command:
+                        description: "The command, as a list of words without quotes."
+                        items:
+                          type: string
+                        type: array
+                      description:
+                        description: "What the command does, and what that costs.\
+                          \ Absent if a message says it."
+                        type: string
+                      text:
+                        description: The command as the messages of this status write
+                          it. Absent if it has a description.
+                        type: string
+                    type: object
+                  type: array
                 renewal:
                   description: From when missed runs count for recoveryPoint.overdueAt.
                   properties:

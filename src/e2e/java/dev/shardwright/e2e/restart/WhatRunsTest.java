@@ -164,7 +164,7 @@ class WhatRunsTest {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("one-node");
         Cluster cluster = namespace
-                .apply(ClusterManifest.load("single").put("/nodePools/0/replicas", "2"))
+                .apply(ClusterManifest.load("single").putInPool("node", "replicas", "2"))
                 .awaitSettled(Cluster.FORMATION);
         Map<String, String> first = cluster.incarnations();
 

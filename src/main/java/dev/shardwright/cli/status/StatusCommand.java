@@ -169,7 +169,7 @@ public final class StatusCommand extends KubectlCommand {
             boolean matters =
                     type.equals("Stalled") ? resource.isTrue(type) : type.equals("Ready") || type.equals("Succeeded");
             if (matters && shown.add(resource.message(type))) {
-                parts.add(resource.reason(type) + ": " + resource.message(type));
+                parts.add(resource.reason(type) + ": " + kubectl.message(resource, type));
             }
         }
         List<ContentObject> objects = ContentObject.of(resource);

@@ -250,7 +250,7 @@ class StatusCommandTest {
         assertThat(json.path("namespace").asText()).isEqualTo(user.namespace());
         assertThat(json.path("cause").asText()).isEqualTo("café \"a\" \\ $HOME");
         assertThat(json.path("command").asText())
-                .isEqualTo("kubectl shardwright '--kubeconfig=" + folder + "/my config' why es -n shop");
+                .isEqualTo("kubectl shardwright why es -n shop '--kubeconfig=" + folder + "/my config'");
         assertThat(json.path("status")).isEqualTo(user.get("esc/es").path("status"));
         assertThat(status.exitCode()).isEqualTo(2);
     }

@@ -42,7 +42,7 @@ class UnhealthyNodeFindingsTest {
         assertNoFinding(answering(dropped(), state, 20));
         assertThat(stalled(answering(dropped(), state, 45)))
                 .startsWith(UNHEALTHY)
-                .contains("delete pod es-all-0 --grace-period=5`");
+                .contains("delete pod es-all-0 --grace-period=5 -n ns`");
     }
 
     @Test

@@ -38,9 +38,8 @@ class NodeRestartTest {
                 .filteredOn(each -> each.intent() != Intent.Keep)
                 .singleElement()
                 .satisfies(each -> assertThat(each.node()).isEqualTo(node));
-        assertThat(scene.blockedBy(node))
-                .isEqualTo(cluster().changed().current(others(node)).blockedBy(node));
-        assertThat(scene.steps()).isNotEmpty();
+
+        assertThat(scene.replaced()).containsExactly(node);
     }
 
     static Stream<UnaryOperator<Scene>> dangers() {
@@ -65,7 +64,7 @@ class NodeRestartTest {
     void twoRequestsNeverStopBothCopiesOfAShard() {
         Scene scene = requested(requested(cluster(), NODE), "es-data-0");
 
-        assertThat(scene.steps()).hasSize(1);
+        assertThat(scene.replaced()).hasSize(1);
     }
 
     @Test
@@ -89,7 +88,7 @@ class NodeRestartTest {
 
     private static String[] others(String node) {
         return cluster().plan().nodes().stream()
-                .map(each -> each.node())
+                .map(NodePlan::node)
                 .filter(name -> !name.equals(node))
                 .toArray(String[]::new);
     }

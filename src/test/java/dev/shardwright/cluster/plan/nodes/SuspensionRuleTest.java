@@ -126,7 +126,7 @@ class SuspensionRuleTest {
                         .map(Problem::message)
                         .collect(Collectors.joining()))
                 .contains(text)
-                .endsWith("annotate esc es shardwright.dev/suspend- to end the suspension");
+                .endsWith("annotate esc es shardwright.dev/suspend- -n ns to end the suspension");
     }
 
     private static List<String> stopped(Plan plan) {

@@ -81,7 +81,8 @@ class ClusterVerdictRuleTest {
 
         assertThat(verdict.state()).isEqualTo(expected);
         if (expected == State.NeedsAction || expected == State.Degraded) {
-            assertThat(verdict.cause()).startsWith(kind + "/x: ");
+            assertThat(verdict.resource()).isEqualTo(kind + "/x");
+            assertThat(verdict.cause()).isEqualTo(kind + "/x: " + verdict.message());
             assertThat(verdict.command()).isEqualTo("kubectl shardwright why " + kind + "/x -n shop");
             assertThat(verdict.problems()).extracting(Verdict.Problem::resource).containsExactly(kind + "/x");
         } else {
