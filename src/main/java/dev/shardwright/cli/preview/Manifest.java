@@ -102,7 +102,7 @@ public record Manifest(ResourceId id, ObjectNode json) {
     /** What one of our resources needs: the objects that its spec names, and its Namespace. */
     public List<Reference> references() {
         List<Reference> all = new ArrayList<>(ReferenceFields.in(id.kind(), json.path("spec")));
-        all.add(new Reference("metadata.namespace", "Namespace", "", id.namespace(), List.of(), Use.OPERATOR));
+        all.add(new Reference("metadata.namespace", "Namespace", "", id.namespace(), List.of(), Use.OPERATOR, false));
         all.removeIf(reference -> reference.name().isEmpty());
         return all;
     }

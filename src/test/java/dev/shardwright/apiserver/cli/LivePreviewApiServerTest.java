@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The preview with a cluster. The operator runs, and the test creates the pods, in which nothing starts. */
 @Controllers(ElasticCluster.class)
@@ -273,6 +274,34 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .singleElement()
                 .asString()
                 .contains("spec.s3.credentials.secretName: there is no Secret s3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "volumes: [{name: w, configMap: {name: %s}}]",
+                "volumes: [{name: w, projected: {sources: [{configMap: {name: %s}}]}}]",
+                "containers: [{name: elasticsearch, envFrom: [{configMapRef: {name: %s}}]}]",
+                "containers: [{name: elasticsearch, env: [{name: A, valueFrom: {configMapKeyRef: {key: a, name: %s}}}]}]"
+            })
+    void aMissingConfigMapOfAPodIsAProblemUnlessItIsOptional(String pod) {
+        String cluster = CLUSTER.replace("replicas: 1", "replicas: 1\n      podTemplate: {spec: {" + pod + "}}");
+        String words = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {a: b}\n";
+
+        assertThat(messages(only(preview(cluster.formatted("words") + words.formatted("words-5h7k")))))
+                .singleElement()
+                .asString()
+                .contains("ConfigMapMissing: spec.nodePools[all].podTemplate.spec.", "no ConfigMap words in");
+        assertThat(only(preview(cluster.formatted("words") + words.formatted("words")))
+                        .problems())
+                .isEmpty();
+        assertThat(only(preview(cluster.formatted("words, optional: true"))).problems())
+                .isEmpty();
+        server.client()
+                .resource(words.formatted("words"))
+                .inNamespace(namespace)
+                .create();
+        assertThat(only(preview(cluster.formatted("words"))).problems()).isEmpty();
     }
 
     @Test

@@ -8,8 +8,10 @@ import java.util.List;
  * @param field for example {@code spec.auth.users[0].secretName}
  * @param namespace empty for that of the resource
  * @param keys those that the spec selects of a Secret or a ConfigMap; empty if it can use all
+ * @param isOptional whether the spec says that it can be missing
  */
-public record Reference(String field, String kind, String namespace, String name, List<String> keys, Use use) {
+public record Reference(
+        String field, String kind, String namespace, String name, List<String> keys, Use use, boolean isOptional) {
     public enum Use {
         /** The operator reads or writes the object. */
         OPERATOR,

@@ -161,7 +161,14 @@ public final class ReferenceFields {
                 keys.add(parent.get("key").asText());
             }
             String namespace = parent.path("namespace").asText("");
-            found.add(new Reference(path, field.kind(), namespace, value.asText(), keys, field.use()));
+            found.add(new Reference(
+                    path,
+                    field.kind(),
+                    namespace,
+                    value.asText(),
+                    keys,
+                    field.use(),
+                    parent.path("optional").asBoolean()));
         }
     }
 

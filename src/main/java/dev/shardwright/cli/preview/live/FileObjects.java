@@ -68,6 +68,32 @@ record FileObjects(List<Manifest> manifests, NamespaceObjects live, ApiServer ap
         }
     }
 
+    /** Checks that the ConfigMaps exist without which a pod of a resource does not start. */
+    void checkConfigMapsOf(Manifest resource, ResourceReportBuilder findings) {
+        for (Reference reference : resource.references()) {
+            String name = reference.name();
+            boolean isNeeded = reference.kind().equals("ConfigMap")
+                    && reference.use() == Reference.Use.POD
+                    && !reference.isOptional();
+            try {
+                if (isNeeded && !willHaveConfigMap(name)) {
+                    String why =
+                            ": there is no ConfigMap " + name + " in this namespace: create it, or correct the name";
+                    findings.addProblems(new PreviewFinding("ConfigMapMissing", reference.field() + why));
+                }
+            } catch (ApiServer.DeniedException e) {
+                findings.addUnchecked("the ConfigMap " + name + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /** Kubernetes gives each namespace its authority, also one that the files create. */
+    private boolean willHaveConfigMap(String name) {
+        return name.equals("kube-root-ca.crt")
+                || file(ConfigMap.class, name).isPresent()
+                || live.json(ConfigMap.class, name).isPresent();
+    }
+
     static boolean mayConcernPods(Manifest manifest) {
         return manifest.id().kind().equals("ConfigMap") || manifest.secretName().isPresent();
     }

@@ -70,6 +70,7 @@ final class NamespacePreview {
             reports.addAll(unseenEffects(denied.getFirst()));
         }
         for (DryRun run : namespace.runs()) {
+            run.after().ifPresent(json -> namespace.files().checkConfigMapsOf(asFile(json), run.findings()));
             if (!run.is(ElasticCluster.class)) {
                 run.after().ifPresent(json -> namespace.files().checkSecretsOf(asFile(json), run.findings()));
             }
