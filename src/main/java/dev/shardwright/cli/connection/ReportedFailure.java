@@ -7,9 +7,13 @@ import java.util.stream.Stream;
 
 /** Finds the failed items, shards and nodes in an answer whose status says that it has succeeded. */
 final class ReportedFailure {
-    private static final List<String> SHARD_COUNTS =
-            List.of("/_shards/failed", "/snapshot/shards/failed", "/response/_shards/failed");
-    private static final List<String> SHARD_LISTS = List.of("/_shards/failures", "/snapshot/failures");
+    private static final List<String> SHARD_COUNTS = List.of(
+            "/_shards/failed",
+            "/snapshot/shards/failed",
+            "/response/_shards/failed",
+            "/reload_analyzers_details/_shards/failed");
+    private static final List<String> SHARD_LISTS =
+            List.of("/_shards/failures", "/snapshot/failures", "/reload_analyzers_details/_shards/failures");
     private static final List<String> ITEM_LISTS = List.of("/failures", "/response/failures", "/task_failures");
 
     private ReportedFailure() {}
@@ -35,7 +39,9 @@ final class ReportedFailure {
         List<JsonNode> parts = Stream.of("responses", "docs")
                 .flatMap(list -> items(answer.path(list)))
                 .toList();
-        if (parts.stream().anyMatch(ReportedFailure::isRefused) || hasItem(answer, ITEM_LISTS)) {
+        if (parts.stream().anyMatch(ReportedFailure::isRefused)
+                || hasItem(answer, ITEM_LISTS)
+                || hasFailedAction(answer, segments)) {
             return Optional.of("items of the request have failed");
         }
         if (hasFailedShard(answer) || parts.stream().anyMatch(ReportedFailure::hasFailedShard)) {
@@ -51,6 +57,23 @@ final class ReportedFailure {
     private static boolean isRefused(JsonNode item) {
         int status = item.path("status").asInt();
         return item.hasNonNull("error") || (status >= 400 && status != 404);
+    }
+
+    /** Each of these endpoints has its own field for it. In other answers, such a name can be that of an index. */
+    private static boolean hasFailedAction(JsonNode answer, List<String> segments) {
+        return (segments.contains("_aliases")
+                        && (answer.path("errors").asBoolean()
+                                || items(answer.path("action_results")).anyMatch(action -> action.has("error"))))
+                || (segments.contains("_tasks") && answer.has("error"))
+                || (segments.contains("_security")
+                        && (answer.path("error_count").asInt() > 0
+                                || answer.at("/errors/count").asInt() > 0))
+                || (segments.contains("_close")
+                        && answer.path("indices").valueStream().anyMatch(index -> !index.path("closed")
+                                .asBoolean(true)))
+                || (segments.contains("_block")
+                        && items(answer.path("indices"))
+                                .anyMatch(index -> index.has("exception") || index.has("failed_shards")));
     }
 
     private static boolean hasFailedShard(JsonNode answer) {

@@ -27,6 +27,19 @@ class ReportedFailureTest {
             _snapshot        | {"snapshots":[{"shards":{"failed":2},"failures":[{}]}]}       | false
             _nodes           | {"_nodes":{"failed":1}}                                       | true
             _nodes           | {"_nodes":{"failed":0},"nodes":{"a":{"reload_exception":{}}}} | true
+            _synonyms        | {"reload_analyzers_details":{"_shards":{"failed":1}}}         | true
+            _synonyms        | {"reload_analyzers_details":{"_shards":{"failed":0}}}         | false
+            _aliases         | {"acknowledged":true,"errors":true}                           | true
+            _aliases         | {"action_results":[{"status":404,"error":{}}]}                | true
+            _aliases         | {"errors":{"aliases":{}}}                                     | false
+            _tasks           | {"completed":true,"error":{"type":"exception"}}               | true
+            _security        | {"invalidated_api_keys":[],"error_count":1}                   | true
+            _security        | {"updated":[],"errors":{"count":1}}                           | true
+            _security        | {"invalidated_api_keys":["a"],"error_count":0}                | false
+            _close           | {"indices":{"a":{"closed":true},"b":{"closed":false}}}        | true
+            _close           | {"indices":{"a":{"closed":true}}}                             | false
+            _block           | {"indices":[{"name":"a","failed_shards":[{}]}]}               | true
+            _block           | {"indices":[{"name":"a","blocked":true}]}                     | false
             _source          | {"failures":["of the user"],"_shards":{"failed":1}}           | false
             failures         | {"failures":{"aliases":{}},"docs":{"error":{"error":1}}}      | false
             """)
