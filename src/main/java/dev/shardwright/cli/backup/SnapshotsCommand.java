@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cli.connection.ForwardedCluster;
 import dev.shardwright.cli.kubectl.KubectlCommand;
+import dev.shardwright.cli.kubectl.KubectlFailure;
 import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
@@ -15,6 +16,7 @@ import dev.shardwright.cli.terminal.Printable;
 import dev.shardwright.cli.terminal.TextTable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +63,22 @@ public final class SnapshotsCommand extends KubectlCommand {
             list(name);
             return 0;
         }
+        // After a loss, one repository can be unreadable, and the next one has the snapshots.
+        List<String> unread = new ArrayList<>();
         for (String repository : ClusterRepositories.of(name, kubectl.get(OwnKind.SnapshotRepository.type()))
                 .names()) {
             computer.print("SnapshotRepository " + repository);
-            list(repository);
+            try {
+                list(repository);
+            } catch (ForwardedCluster.Unreachable | KubectlFailure e) {
+                throw e;
+            } catch (CommandFailure e) {
+                computer.warn(e.getMessage());
+                unread.add(repository);
+            }
+        }
+        if (!unread.isEmpty()) {
+            throw new CommandFailure("the snapshots of " + String.join(", ", unread) + " are not listed");
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package dev.shardwright.apiserver.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.apiserver.Kubectl;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,20 @@ class SnapshotsCommandTest {
         assertThat(list("", TWO.substring(0, TWO.indexOf("}") + 1)))
                 .contains("incomplete")
                 .doesNotContain("s1");
+    }
+
+    @Test
+    void anUnreadableRepositoryDoesNotHideTheNextOne() throws IOException {
+        try (ForwardedServer server = new ForwardedServer(user, "")) {
+            server.answer(500, "{\"error\": \"no bucket\"}");
+            user.withStatus("SnapshotRepository", "a", "{clusterRef: {name: es}, fs: {location: /a}}", "");
+            user.withStatus("SnapshotRepository", "b", "{clusterRef: {name: es}, fs: {location: /b}}", "");
+
+            Kubectl listed = user.run("snapshots", "es");
+
+            assertThat(listed.output()).contains("no bucket", "SnapshotRepository b", "of a, b are not listed");
+            assertThat(listed.exitCode()).isOne();
+        }
     }
 
     private String list(String status, String answer) throws IOException {
