@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Gives each new resource of a kind a status, for commands that create a resource and wait for it. */
-final class ScriptedOperator<R extends CustomResource<?, ?>> implements Watcher<R>, AutoCloseable {
+public final class ScriptedOperator<R extends CustomResource<?, ?>> implements Watcher<R>, AutoCloseable {
     /** The resources as they were created, in this order. */
     final List<R> created = new CopyOnWriteArrayList<>();
 
@@ -30,9 +30,14 @@ final class ScriptedOperator<R extends CustomResource<?, ?>> implements Watcher<
     private final Watch watch;
 
     /** @param status gives it as YAML */
-    ScriptedOperator(Class<R> kind, String namespace, Function<R, String> status) {
+    public ScriptedOperator(Class<R> kind, String namespace, Function<R, String> status) {
         this.status = status;
         this.watch = client.resources(kind).inNamespace(namespace).watch(this);
+    }
+
+    /** How many resources were created. */
+    public int count() {
+        return created.size();
     }
 
     static String condition(String type, String status, String reason, String message) {
@@ -41,7 +46,7 @@ final class ScriptedOperator<R extends CustomResource<?, ?>> implements Watcher<
     }
 
     /** The status of a resource that has ended. */
-    static String ended(boolean succeeded, String reason, String message) {
+    public static String ended(boolean succeeded, String reason, String message) {
         return "finishedAt: '2026-01-01T00:00:00Z'\nconditions: [%s]\n"
                 .formatted(condition("Succeeded", succeeded ? "True" : "False", reason, message));
     }
