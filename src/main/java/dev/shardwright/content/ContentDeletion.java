@@ -16,6 +16,7 @@ import dev.shardwright.content.plan.ContentPlan;
 import dev.shardwright.content.plan.ContentStatusFactory;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.OwnerRule;
+import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
@@ -100,7 +101,8 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         OwnerRule owners = known.with(known.own().including(marked, ContentRecord.Entry.INTENDED));
         Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of());
         ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
-        ContentWriter writer = new ContentWriter(cluster);
+        ContentWriter writer =
+                new ContentWriter(cluster, new WriteWarnings(run.resource().getStatus()));
         writer.apply(plan, Declared.NOTHING, () -> false);
         List<ObjectFinding> left = plan.withFailures(writer.failures()).problems();
         if (!left.isEmpty() && isWithin(SHORT)) {

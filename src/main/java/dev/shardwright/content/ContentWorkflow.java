@@ -17,6 +17,7 @@ import dev.shardwright.content.plan.ContentStatusFactory;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.OwnerRule;
 import dev.shardwright.content.plan.RestoreRule;
+import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.Observed;
 import dev.shardwright.content.plan.objects.Section;
@@ -53,6 +54,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     private final TargetCluster cluster;
     private final RecordStore records;
     private final ContentReader reader;
+    private final WriteWarnings warnings;
 
     ContentWorkflow(
             WorkflowRun<ClusterContent, ClusterContentStatus> run,
@@ -63,6 +65,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         this.cluster = clusters.at(() -> references.cluster(run.resource()), run::check);
         this.records = new RecordStore(cluster, references);
         this.reader = new ContentReader(cluster);
+        this.warnings = new WriteWarnings(run.resource().getStatus());
     }
 
     @Override
@@ -85,6 +88,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     private void reconcile() {
         PolicyAccess access = PolicyAccess.of(Declared.of(spec()), spec().clusterRef() == null, cluster);
         Declared declared = access.declared();
+        warnings.keepOnly(declared::has);
         OwnerRule owners = records.read(run.resource());
         Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());
         Observed observed = reader.read(declared, owners.own(), fileRoles);
@@ -102,6 +106,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             }
             records.write(allowed.apply(plan).record());
         }
+        plan = new UsableCheck(cluster).addTo(plan, declared);
         run.write(report().result(declared, access.warn(plan), restore));
         run.repeatAfter(pause(plan));
     }
@@ -129,7 +134,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             owners = records.read(run.resource());
             plan = plan.withoutRivalled(owners);
         }
-        ContentWriter writer = new ContentWriter(cluster);
+        ContentWriter writer = new ContentWriter(cluster, warnings);
         try {
             writer.apply(plan, declared, () -> restore().isEmpty());
         } catch (WaitingException e) {
@@ -194,6 +199,6 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     }
 
     private ContentStatusFactory report() {
-        return new ContentStatusFactory(run.resource(), run.now());
+        return new ContentStatusFactory(run.resource(), run.now(), warnings);
     }
 }

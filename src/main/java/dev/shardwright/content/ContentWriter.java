@@ -9,6 +9,7 @@ import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.answer.ServerWarnings;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.base.elasticsearch.content.Primaries;
@@ -19,6 +20,7 @@ import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.IndexSettingRule;
 import dev.shardwright.content.plan.OldObjectRule;
 import dev.shardwright.content.plan.RefusalRule;
+import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
@@ -46,6 +48,7 @@ import java.util.stream.Stream;
 /** Makes the changes of one plan, one request after the other. A change that is refused stops no other write. */
 final class ContentWriter {
     private final TargetCluster cluster;
+    private final WriteWarnings warnings;
     private final List<ObjectChange> made = new ArrayList<>();
     private final Map<ObjectId, ObjectFinding> failures = new TreeMap<>();
     private final Set<Part> parts = new HashSet<>();
@@ -54,8 +57,9 @@ final class ContentWriter {
     /** The templates that were written with another priority than the declared one. */
     private final Set<ObjectId> provisional = new HashSet<>();
 
-    ContentWriter(TargetCluster cluster) {
+    ContentWriter(TargetCluster cluster, WriteWarnings warnings) {
         this.cluster = cluster;
+        this.warnings = warnings;
     }
 
     /** The changes that the cluster has accepted. */
@@ -205,7 +209,12 @@ final class ContentWriter {
             }
             Optional<ObjectFinding> problem = missingTemplate(change, unusable);
             if (problem.isEmpty()) {
-                problem = send(change).map(answer -> RefusalRule.problem(change, answer));
+                List<String> texts = new ArrayList<>();
+                problem = ServerWarnings.during(texts::add, () -> send(change))
+                        .map(answer -> RefusalRule.problem(change, answer));
+                if (problem.isEmpty()) {
+                    warnings.replace(change.id(), texts);
+                }
             }
             if (problem.isPresent()) {
                 failures.putIfAbsent(change.id(), problem.get());
@@ -238,7 +247,9 @@ final class ContentWriter {
             }
         }
         if (problem.isEmpty()) {
-            problem = ask(api -> api.changeAlias(alias, request.options(), request.leaving()))
+            problem = ServerWarnings.during(
+                            text -> warnings.add(request.changes().getFirst().id(), List.of(text)),
+                            () -> ask(api -> api.changeAlias(alias, request.options(), request.leaving())))
                     .map(answer -> RefusalRule.problem(request.changes().getFirst(), answer));
         }
         if (problem.isEmpty()) {
@@ -312,10 +323,13 @@ final class ContentWriter {
     private void setSettings(List<ObjectChange> changes) {
         Map<String, JsonNode> values = new LinkedHashMap<>();
         changes.forEach(change -> values.put(change.id().name(), ((ObjectChange.SetSetting) change.write()).value()));
-        Map<String, String> refused = setAll(values, ContentApi::putClusterSettings);
+        List<String> texts = new ArrayList<>();
+        Map<String, String> refused =
+                ServerWarnings.during(texts::add, () -> setAll(values, ContentApi::putClusterSettings));
         for (ObjectChange change : changes) {
             String answer = refused.get(change.id().name());
             if (answer == null) {
+                warnings.replace(change.id(), RefusalRule.about(change.id().name(), values.keySet(), texts));
                 made.add(change);
             } else {
                 failures.put(change.id(), RefusalRule.problem(change, answer));

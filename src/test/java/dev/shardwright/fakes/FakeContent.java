@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.answer.ServerWarnings;
 import dev.shardwright.base.elasticsearch.content.AliasedIndex;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
@@ -51,6 +52,9 @@ public final class FakeContent implements ContentApi {
 
     /** The names and patterns of indices for which the user has the privilege manage. */
     public Predicate<String> manages = pattern -> true;
+
+    /** The Warning header of the writes that contain a text. */
+    public final Map<String, String> warnings = new TreeMap<>();
 
     public List<String> userRoles = List.of("deployer");
 
@@ -295,6 +299,11 @@ public final class FakeContent implements ContentApi {
     }
 
     @Override
+    public Reply<Outcome<Map<String, Primaries>>> indicesWithoutPrimaries() {
+        return named(name -> indices.get(name).primaries != Primaries.Started, index -> index.primaries);
+    }
+
+    @Override
     public Reply<Outcome<Primaries>> awaitPrimaries(String index) {
         return accepted(indices.containsKey(index) ? indices.get(index).primaries : Primaries.Unassigned);
     }
@@ -402,6 +411,7 @@ public final class FakeContent implements ContentApi {
 
     private Reply<Outcome<Done>> done(String write) {
         writes.add(write);
+        warnings.keySet().stream().filter(write::contains).map(warnings::get).forEach(ServerWarnings::report);
         return accepted(new Done());
     }
 

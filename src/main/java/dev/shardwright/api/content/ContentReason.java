@@ -38,7 +38,7 @@ public enum ContentReason implements ExplainedReason {
             AtOnce,
             "False",
             "Elasticsearch refuses an object or setting. The others are applied",
-            "correct the body of each object in `status.problems`. The operator tries again"),
+            "do what the message of each object in `status.problems` says. The operator tries again"),
     NameTaken(
             AtOnce,
             "False",
@@ -86,6 +86,18 @@ public enum ContentReason implements ExplainedReason {
             "False",
             "Elasticsearch has accepted a change, and still shows another value. The change is not sent again",
             "declare the value that Elasticsearch shows, or remove it from the spec"),
+    NotUsable(
+            Later,
+            "False",
+            "an object is applied, and requests that use it fail: an index is red, or a pipeline that it names is missing",
+            "remove the cause that `status.problems` names"),
+    IndexStarting(Never, "False", "the primary shards of a new or restored index are starting", "wait"),
+    ElasticsearchWarning(
+            Never,
+            "warning",
+            "Elasticsearch has accepted an object, and has warned of something. The entry stays until the object is"
+                    + " written again",
+            "read the message, and correct the body or the other object that it names"),
     NoWriteIndex(
             Never,
             "warning",

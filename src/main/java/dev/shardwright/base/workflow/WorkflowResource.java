@@ -3,6 +3,7 @@ package dev.shardwright.base.workflow;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The resource of a workflow in Kubernetes.
@@ -29,6 +30,11 @@ public interface WorkflowResource<R, S> {
 
     /** Changes annotations in the same way. A null removes one. Returns the resource with them. */
     R annotate(R resource, Map<String, String> annotations);
+
+    /** Makes an attempt, and passes on to the user what Elasticsearch warns of meanwhile. */
+    default <T> T reportingWarnings(R resource, Supplier<T> attempt) {
+        return attempt.get();
+    }
 
     /** Reports an error that has interrupted the workflow. Returns the pause before the next attempt. */
     Duration failed(R resource, Throwable error);

@@ -138,7 +138,7 @@ public final class WorkflowRun<R extends CustomResource<?, S>, S> {
         repeat = Optional.empty();
         try {
             workflow = workflows.apply(this);
-            return runOrWait();
+            return store.reportingWarnings(resource, this::runOrWait);
         } catch (StoppedException e) {
             throw e;
         } catch (RuntimeException | Error e) {

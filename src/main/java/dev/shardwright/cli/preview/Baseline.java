@@ -25,4 +25,12 @@ public interface Baseline {
     default Optional<List<Manifest>> existing(String kind, String namespace) {
         return Optional.empty();
     }
+
+    /** One of our resources before the change; empty if it is new, or cannot be read. */
+    default Optional<Manifest> earlier(ResourceId id) {
+        return existing(id.kind(), id.namespace()).stream()
+                .flatMap(List::stream)
+                .filter(manifest -> manifest.id().equals(id))
+                .findFirst();
+    }
 }

@@ -1,25 +1,52 @@
 package dev.shardwright.content.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
+import dev.shardwright.content.plan.effect.ProcessorRule;
+import dev.shardwright.content.plan.objects.Bodies;
+import dev.shardwright.content.plan.objects.ObjectFinding;
+import dev.shardwright.content.plan.objects.ObjectId;
+import dev.shardwright.content.plan.objects.Section;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the mistakes in the spec of a ClusterContent that need no request. */
 public final class ContentSpecCheck {
     private ContentSpecCheck() {}
 
-    public static List<ResourceFinding> problems(ClusterContentSpec spec) {
+    /** @param earlier the spec that is applied now, if it is known */
+    public static List<ResourceFinding> problems(
+            ClusterContentSpec spec, Supplier<Optional<ClusterContentSpec>> earlier) {
         Optional<String> excess = Declared.excess(spec);
         if (excess.isPresent()) {
             return List.of(ResourceFinding.stalled(ContentReason.InvalidSpec, excess.get()));
         }
-        return Declared.of(spec).invalid().values().stream()
+        Declared declared = Declared.of(spec);
+        Stream<ObjectFinding> unordered = declared.in(Section.Pipelines).entrySet().stream()
+                .flatMap(pipeline -> unordered(pipeline.getKey(), pipeline.getValue(), earlier).stream());
+        return Stream.concat(declared.invalid().values().stream(), unordered)
                 .map(found -> ResourceFinding.stalled(
                         found.reason(),
                         "spec." + found.id().section().field() + "."
                                 + found.id().name() + ": " + found.message()))
                 .toList();
+    }
+
+    /** The earlier spec can need a request, so it is asked only for a pipeline that would be refused. */
+    private static Optional<ObjectFinding> unordered(
+            String name, JsonNode pipeline, Supplier<Optional<ClusterContentSpec>> earlier) {
+        ObjectId id = Section.Pipelines.named(name);
+        return ProcessorRule.problem(id, pipeline, MissingNode.getInstance())
+                .flatMap(found -> ProcessorRule.problem(
+                        id,
+                        pipeline,
+                        Bodies.of(earlier.get()
+                                .map(spec -> spec.ingestPipelines().get(name))
+                                .orElse(null))));
     }
 }

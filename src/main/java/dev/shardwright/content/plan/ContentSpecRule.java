@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
+import dev.shardwright.content.plan.effect.BodyFormRule;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
@@ -102,6 +103,7 @@ public final class ContentSpecRule {
                         && !body.at(place).isNull())
                 .map(place -> place.substring(1).replace('/', '.') + " must be an object")
                 .findFirst()
+                .or(() -> BodyFormRule.problem(id.section(), body))
                 .or(() -> id.section() == Section.Indices ? invalidIndex(body) : Optional.empty());
     }
 

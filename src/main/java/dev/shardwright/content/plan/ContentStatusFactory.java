@@ -12,6 +12,7 @@ import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
+import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -25,12 +26,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates the status of a ClusterContent. Its lists and messages are limited, so that it stays small. */
-public record ContentStatusFactory(ClusterContent resource, Instant now) {
+public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWarnings ofWrites) {
     public static final String READY = "Ready";
 
     private static final int LISTED = 50;
     private static final int LONGEST_NAME = 280;
     private static final int LONGEST_MESSAGE = 600;
+
+    public ContentStatusFactory(ClusterContent resource, Instant now) {
+        this(resource, now, new WriteWarnings(resource.getStatus()));
+    }
 
     /** The whole resource is refused. */
     public ClusterContentStatus refused(ContentReason reason, String message) {
@@ -81,9 +86,10 @@ public record ContentStatusFactory(ClusterContent resource, Instant now) {
         if (!plan.changes().isEmpty()) {
             return applying(declared, plan);
         }
-        String warnings = plan.warnings().isEmpty()
-                ? ""
-                : ". See status.warnings for " + names(plan.warnings().stream().map(ObjectFinding::id));
+        List<ObjectId> warned = Stream.concat(plan.warnings().stream(), ofWrites.all().stream())
+                .map(ObjectFinding::id)
+                .toList();
+        String warnings = warned.isEmpty() ? "" : ". See status.warnings for " + names(warned.stream());
         return with(
                 recorded(declared, plan),
                 "True",
@@ -93,7 +99,10 @@ public record ContentStatusFactory(ClusterContent resource, Instant now) {
 
     private ClusterContentStatus stalled(ClusterContentStatusBuilder status, ContentPlan plan) {
         List<ObjectFinding> causesFirst = plan.problems().stream()
-                .sorted(Comparator.comparing(problem -> problem.reason() == ContentReason.DependencyNotApplied))
+                .sorted(Comparator.<ObjectFinding, Boolean>comparing(
+                                problem -> problem.reason() == ContentReason.IndexStarting)
+                        .thenComparing(problem -> problem.reason() == ContentReason.NotUsable)
+                        .thenComparing(problem -> problem.reason() == ContentReason.DependencyNotApplied))
                 .toList();
         ContentFinding first = finding(causesFirst.getFirst());
         List<ObjectFinding> others = causesFirst.subList(1, causesFirst.size());
@@ -174,8 +183,15 @@ public record ContentStatusFactory(ClusterContent resource, Instant now) {
     private ClusterContentStatus with(ClusterContentStatusBuilder status, String ready, Reason reason, String message) {
         List<Condition> conditions =
                 StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message)));
+        List<ContentFinding> ofPlan = status.build().warnings();
         return status.observedGeneration(resource.getMetadata().getGeneration())
                 .cluster(resource.getSpec().clusterName())
+                .warnings(Stream.concat(
+                                ofPlan.stream().filter(warning -> !WriteWarnings.isOne(warning)),
+                                ofWrites.all().stream().map(ContentStatusFactory::finding))
+                        .distinct()
+                        .limit(LISTED)
+                        .toList())
                 .conditions(conditions)
                 .build();
     }

@@ -1,8 +1,10 @@
 package dev.shardwright.content.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.content.plan.effect.ProcessorRule;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Decision;
@@ -40,6 +42,10 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
         }
         ObjectNode marked = OwnerMark.on(id.section(), body, owners.owner());
         Entry before = isForeign ? Entry.INTENDED : owners.own().entry(id).orElse(Entry.INTENDED);
+        Optional<ObjectFinding> unordered = ProcessorRule.problem(id, body, appliedForm(body, before, stored, mark));
+        if (unordered.isPresent()) {
+            return Decision.unchanged(owners.own().entry(id)).withProblem(unordered.get());
+        }
         Entry now =
                 Entry.applied(Bodies.digest(body), stored.map(Bodies::digest).orElse(""));
         boolean isCurrent = owners.isOwner(mark)
@@ -62,6 +68,13 @@ record ObjectRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
                                 new ObjectChange.PutObject(marked),
                                 before.spec().equals(now.spec())));
         return deletionWarning(id, body).map(decision::withWarning).orElse(decision);
+    }
+
+    /** What this resource has written last. The keys of another client's object are not sorted, so it does not count. */
+    private JsonNode appliedForm(JsonNode body, Entry entry, Optional<JsonNode> stored, Optional<String> mark) {
+        return entry.spec().equals(Bodies.digest(body))
+                ? body
+                : stored.filter(object -> owners.isOwner(mark)).orElse(MissingNode.getInstance());
     }
 
     /** Only an object with our mark is deleted: somebody has replaced any other one. */

@@ -1,6 +1,7 @@
 package dev.shardwright.content.plan;
 
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.content.plan.effect.RefusalAdvice;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import java.util.Collection;
@@ -21,7 +22,7 @@ public final class RefusalRule {
                 || change.write() instanceof ObjectChange.PutMappings;
         return isOfIndex && needsNewIndex(answer)
                 ? new ObjectFinding(change.id(), ContentReason.NeedsNewIndex, withoutAdvice(answer) + IndexRule.WAY_OUT)
-                : new ObjectFinding(change.id(), ContentReason.ObjectRefused, answer);
+                : new ObjectFinding(change.id(), ContentReason.ObjectRefused, RefusalAdvice.added(answer));
     }
 
     public static boolean needsNewIndex(String answer) {
@@ -31,6 +32,13 @@ public final class RefusalRule {
     /** Removes the advice to close the index from an answer of Elasticsearch. */
     private static String withoutAdvice(String answer) {
         return answer.replaceFirst("( unless the `reopen`|(?<=]])\\. ).*", "");
+    }
+
+    /** The texts that name this setting, or none of those that were sent with it. */
+    public static List<String> about(String key, Collection<String> sent, List<String> texts) {
+        return texts.stream()
+                .filter(text -> named(sent, text).isEmpty() || named(sent, text).contains(key))
+                .toList();
     }
 
     /** The settings among these that an answer names. */

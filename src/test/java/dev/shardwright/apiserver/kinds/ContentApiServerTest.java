@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -40,11 +41,18 @@ class ContentApiServerTest extends OperatorTest {
         search.createContext("/", exchange -> {
             try (exchange) {
                 byte[] answer = answer(exchange).getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().add("Warning", warning(exchange));
                 exchange.sendResponseHeaders(200, answer.length);
                 exchange.getResponseBody().write(answer);
             }
         });
         search.start();
+    }
+
+    /** The server warns of each request. Only those for the template "old" have the form of Elasticsearch's. */
+    private static String warning(HttpExchange exchange) {
+        String agent = exchange.getRequestURI().getPath().endsWith("/old") ? "Elasticsearch-8.19.21-1a2b" : "proxy";
+        return "299 " + agent + " \"" + exchange.getRequestMethod() + " is deprecated\"";
     }
 
     private String answer(HttpExchange exchange) throws IOException {
@@ -118,6 +126,19 @@ class ContentApiServerTest extends OperatorTest {
         assertThat(client.v1().events().inNamespace(namespace).list().getItems())
                 .extracting(Event::getReason)
                 .contains("ContentChanged", "Applied", "DriftRepaired");
+    }
+
+    @Test
+    void aWarningOfAWriteIsInTheStatusAndInAnEvent() {
+        apply("warned", external() + "componentTemplates: {old: {template: {}}, other: {template: {}}}");
+        awaitReason("warned", "Applied");
+        assertThat(content("warned").get().getStatus().warnings())
+                .containsExactly(
+                        new ContentFinding("componentTemplates/old", "ElasticsearchWarning", "PUT is deprecated"));
+        assertThat(client.v1().events().inNamespace(namespace).list().getItems())
+                .filteredOn(event -> event.getReason().equals("ElasticsearchWarning"))
+                .extracting(Event::getMessage)
+                .containsExactly("PUT is deprecated");
     }
 
     @Test

@@ -51,6 +51,9 @@ public interface ContentApi {
     /** The settings that an index uses, with the defaults, by flat key. */
     Reply<Outcome<Map<String, JsonNode>>> usedSettings(String index);
 
+    /** All indices of the cluster that lack a started primary shard. */
+    Reply<Outcome<Map<String, Primaries>>> indicesWithoutPrimaries();
+
     /** Waits for a moment for the primary shards of an index. */
     Reply<Outcome<Primaries>> awaitPrimaries(String index);
 

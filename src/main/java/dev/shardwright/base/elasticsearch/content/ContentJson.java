@@ -105,6 +105,19 @@ final class ContentJson {
         }
     }
 
+    record Summary(String status, int initializingShards, Optional<Map<String, Health.OfIndex>> indices) {
+        boolean mayLackPrimaries() {
+            return status.equals("red") || initializingShards > 0;
+        }
+
+        Map<String, Primaries> withoutPrimaries() {
+            Health health = new Health(indices.orElse(Map.of()));
+            return health.indices.keySet().stream()
+                    .filter(name -> health.of(name) != Primaries.Started)
+                    .collect(Collectors.toMap(name -> name, health::of));
+        }
+    }
+
     record Definitions(Metadata metadata) {
         record Metadata(String clusterUuid, Optional<Map<String, Index>> indices) {}
 

@@ -72,13 +72,16 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
         String path = path(kind) + "/" + encoded(name);
         return switch (kind) {
             case LifecyclePolicy -> new PolicyWriter(client).put(name, body);
-            case Pipeline -> client.askRefusable(Kind.SLOW, Request.put(path + PATIENT, body), name);
+            case Pipeline -> change(Request.put(path + PATIENT, body), name);
             case ComponentTemplate, IndexTemplate ->
-                client.askRefusable(Kind.SLOW, Request.put(path + PATIENT + "&create=" + isNew, body), name);
+                change(Request.put(path + PATIENT + "&create=" + isNew, body), name);
             case Role, RoleMapping ->
-                client.askRefusable(
-                        Kind.SLOW, Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored), name);
+                change(Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored), name);
         };
+    }
+
+    private Reply<Outcome<Done>> change(Request<Done> request, String... names) {
+        return client.askRefusable(Kind.SLOW, request.forUser(), names);
     }
 
     @Override
@@ -108,8 +111,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     public Reply<Outcome<Done>> putClusterSettings(Map<String, JsonNode> settings) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putObject("persistent").setAll(settings);
-        return client.askRefusable(
-                Kind.SLOW,
+        return change(
                 Request.put("/_cluster/settings" + PATIENT, body),
                 settings.keySet().toArray(String[]::new));
     }
@@ -147,6 +149,21 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
                     return answer.get(index).used();
                 });
         return client.askRefusable(Kind.TABLE, request, index);
+    }
+
+    /** The health of each index is asked only if the cluster has such an index. */
+    @Override
+    public Reply<Outcome<Map<String, Primaries>>> indicesWithoutPrimaries() {
+        String path = "/_cluster/health?master_timeout=3s&filter_path=status,initializing_shards";
+        Request<Boolean> mayHaveOne =
+                Request.get(path, ContentJson.Summary.class, ContentJson.Summary::mayLackPrimaries);
+        Request<Map<String, Primaries>> each = Request.get(
+                path + ",indices.*.status,indices.*.number_of_shards,indices.*.active_primary_shards&level=indices",
+                ContentJson.Summary.class,
+                ContentJson.Summary::withoutPrimaries);
+        Request<Map<String, Primaries>> both =
+                Request.atOneNode(node -> node.send(mayHaveOne) ? node.send(each) : Map.of());
+        return client.ask(both.as(Kind.TABLE).refusable());
     }
 
     /** The answer has the status 408 if the shards are still starting. */
@@ -214,7 +231,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     @Override
     public Reply<Outcome<Done>> createIndex(String name, ObjectNode body) {
         String path = "/" + encoded(name) + PATIENT + "&wait_for_active_shards=0";
-        return client.askRefusable(Kind.SLOW, Request.put(path, body), name);
+        return change(Request.put(path, body), name);
     }
 
     @Override
@@ -222,13 +239,12 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
         ObjectNode body = JsonNodeFactory.instance.objectNode().setAll(settings);
         String[] names =
                 Stream.concat(Stream.of(index), settings.keySet().stream()).toArray(String[]::new);
-        return client.askRefusable(Kind.SLOW, Request.put("/" + encoded(index) + "/_settings" + PATIENT, body), names);
+        return change(Request.put("/" + encoded(index) + "/_settings" + PATIENT, body), names);
     }
 
     @Override
     public Reply<Outcome<Done>> putMappings(String index, ObjectNode mappings) {
-        return client.askRefusable(
-                Kind.SLOW, Request.put("/" + encoded(index) + "/_mapping" + PATIENT, mappings), index);
+        return change(Request.put("/" + encoded(index) + "/_mapping" + PATIENT, mappings), index);
     }
 
     /** The request for a single alias does not know is_hidden. Here, the options could name other indices and aliases. */
@@ -248,8 +264,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
         String[] names = Stream.of(List.of(alias), options.keySet(), leaving)
                 .flatMap(Collection::stream)
                 .toArray(String[]::new);
-        return client.askRefusable(
-                Kind.SLOW,
+        return change(
                 Request.post("/_aliases" + PATIENT, body.toString(), ObjectNode.class, ContentJson::acknowledged),
                 names);
     }

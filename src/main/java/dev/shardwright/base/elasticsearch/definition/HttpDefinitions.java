@@ -115,6 +115,7 @@ public record HttpDefinitions(ExactNameClient client) implements DefinitionApi {
     private Reply<Outcome<Done>> put(Definition definition, String parameters, ObjectNode body) {
         Route route = route(definition.kind());
         Request<Outcome<Done>> request = Request.put(route.of(definition) + "?master_timeout=20s" + parameters, body)
+                .forUser()
                 .as(Kind.SLOW)
                 .refusable();
         return needing(

@@ -76,7 +76,7 @@ public record PolicyWriter(ExactNameClient client) {
         Request<Lack> checked = Request.atOneNode(node -> {
             Lack lack = lackFor(path, node);
             if (lack.indices().isEmpty()) {
-                node.send(put);
+                node.send(put.forUser());
             }
             return lack;
         });

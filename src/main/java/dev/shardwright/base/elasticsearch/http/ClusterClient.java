@@ -194,7 +194,8 @@ public final class ClusterClient {
                     endpoint,
                     limit,
                     patience,
-                    request.kind());
+                    request.kind(),
+                    NodeClient.IGNORE);
             return Reply.answer(request.call().at(node));
         } catch (RawError.Thrown e) {
             return request.errors()

@@ -21,6 +21,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
@@ -37,6 +39,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
  *
  * @param patience until then, the deadline is extended again and again while the node answers another request
  * @param limits how large an answer may be
+ * @param warnings gets the Warning headers of a successful answer, on the thread of the request
  */
 record NodeClient(
         CloseableHttpClient http,
@@ -46,7 +49,14 @@ record NodeClient(
         Endpoint endpoint,
         Duration time,
         Duration patience,
-        Limits.Kind limits) {
+        Limits.Kind limits,
+        Consumer<String> warnings) {
+    /** The warnings about the operator's own requests are of no use to a user. */
+    static final Consumer<String> IGNORE = header -> {};
+
+    NodeClient withWarningsTo(Consumer<String> listener) {
+        return new NodeClient(http, running, target, credentials, endpoint, time, patience, limits, listener);
+    }
 
     /** Reads the body of status 200 while it arrives. */
     interface Reader<T> {
@@ -119,7 +129,7 @@ record NodeClient(
     /** A node answers this without its thread pools, so also while their queues are full. An error is an answer too. */
     private boolean isAnswering() {
         try {
-            new NodeClient(http, running, target, credentials, endpoint, time, Duration.ZERO, Limits.Kind.USUAL)
+            new NodeClient(http, running, target, credentials, endpoint, time, Duration.ZERO, Limits.Kind.USUAL, IGNORE)
                     .send("GET", "/", Optional.empty(), InputStream::readAllBytes);
             return true;
         } catch (RawError.Thrown e) {
@@ -176,6 +186,8 @@ record NodeClient(
                 ? InputStream.nullInputStream()
                 : new LimitedStream(response.getEntity().getContent(), most);
         if (good) {
+            Stream.of(response.getHeaders(HttpHeaders.WARNING))
+                    .forEach(header -> warnings.accept(without(secrets, header.getValue())));
             return reader.read(body);
         }
         String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);

@@ -11,12 +11,14 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.base.elasticsearch.answer.Outcome.Refused;
 import dev.shardwright.base.elasticsearch.answer.RawError;
+import dev.shardwright.base.elasticsearch.answer.ServerWarnings;
 import dev.shardwright.base.elasticsearch.answer.StrictJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
@@ -149,6 +151,20 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
 
     public Request<T> as(Limits.Kind other) {
         return new Request<>(call, errors, other, quotes);
+    }
+
+    /** A copy of this request for content that a user has written. Its warnings go to {@link ServerWarnings}. */
+    public Request<T> forUser() {
+        return new Request<>(
+                node -> {
+                    List<String> headers = new CopyOnWriteArrayList<>();
+                    T answer = call.at(node.withWarningsTo(headers::add));
+                    headers.forEach(header -> ServerWarnings.parse(header).ifPresent(ServerWarnings::report));
+                    return answer;
+                },
+                errors,
+                kind,
+                quotes);
     }
 
     public Request<T> accepting(ExpectedError<T> expected) {

@@ -93,12 +93,16 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
 
     @Override
     public Reply<Outcome<Done>> createIndex(String name, ObjectNode body) {
-        return client.askRefusable(Kind.SLOW, Request.put(path(name) + TIMEOUTS, body), name);
+        return client.askRefusable(
+                Kind.SLOW, Request.put(path(name) + TIMEOUTS, body).forUser(), name);
     }
 
     @Override
     public Reply<Outcome<Done>> putMapping(String index, ObjectNode mappings) {
-        return client.askRefusable(Kind.SLOW, Request.put(path(index) + "/_mapping" + TIMEOUTS, mappings), index);
+        return client.askRefusable(
+                Kind.SLOW,
+                Request.put(path(index) + "/_mapping" + TIMEOUTS, mappings).forUser(),
+                index);
     }
 
     @Override

@@ -62,7 +62,7 @@ public interface HttpSnapshots extends SnapshotApi {
         ObjectNode inner = repository.putObject("settings");
         new TreeMap<>(settings).forEach(inner::put);
         String path = path(name) + "?verify=false&master_timeout=20s&timeout=20s";
-        return client().askRefusable(Kind.SLOW, Request.put(path, repository), name);
+        return client().askRefusable(Kind.SLOW, Request.put(path, repository).forUser(), name);
     }
 
     @Override
@@ -119,21 +119,23 @@ public interface HttpSnapshots extends SnapshotApi {
         return client().askRefusable(
                         Kind.SLOW,
                         Request.confirmed(SERVER_TIMEOUTS, es -> es.snapshot()
-                                .create(create -> {
-                                    // Without this list, the snapshot has all features that belong to the global state.
-                                    if (!features.isEmpty()) {
-                                        create.featureStates(features);
-                                    }
-                                    return create.repository(repository)
-                                            .snapshot(name)
-                                            .waitForCompletion(false)
-                                            .indices(indices)
-                                            .ignoreUnavailable(snapshot.ignoreUnavailable())
-                                            .partial(snapshot.partial())
-                                            .includeGlobalState(snapshot.globalState())
-                                            .metadata(metadata);
-                                })
-                                .accepted()),
+                                        .create(create -> {
+                                            // Without this list, the snapshot has all features that belong to the
+                                            // global state.
+                                            if (!features.isEmpty()) {
+                                                create.featureStates(features);
+                                            }
+                                            return create.repository(repository)
+                                                    .snapshot(name)
+                                                    .waitForCompletion(false)
+                                                    .indices(indices)
+                                                    .ignoreUnavailable(snapshot.ignoreUnavailable())
+                                                    .partial(snapshot.partial())
+                                                    .includeGlobalState(snapshot.globalState())
+                                                    .metadata(metadata);
+                                        })
+                                        .accepted())
+                                .forUser(),
                         repository,
                         name);
     }
@@ -277,31 +279,33 @@ public interface HttpSnapshots extends SnapshotApi {
     private Reply<Outcome<Done>> startRestore(
             String repository, String snapshot, NewRestore wanted, List<String> features) {
         Request<Done> request = Request.confirmed(
-                SERVER_TIMEOUTS,
-                es -> hasStarted(es.snapshot().restore(restore -> {
-                    wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
-                            .renameReplacement(name.replacement()));
-                    if (!features.isEmpty()) {
-                        restore.featureStates(features);
-                    }
-                    if (!wanted.settings().isEmpty()) {
-                        restore.indexSettings(settings -> {
-                            wanted.settings().forEach((key, value) -> settings.otherSettings(key, JsonData.of(value)));
-                            return settings;
-                        });
-                    }
-                    if (!wanted.leftOut().isEmpty()) {
-                        restore.ignoreIndexSettings(wanted.leftOut());
-                    }
-                    return restore.repository(repository)
-                            .snapshot(snapshot)
-                            .waitForCompletion(false)
-                            .indices(wanted.indices().isEmpty() ? NO_INDICES : wanted.indices())
-                            .ignoreUnavailable(false)
-                            .partial(wanted.partial())
-                            .includeAliases(wanted.aliases())
-                            .includeGlobalState(wanted.globalState());
-                })));
+                        SERVER_TIMEOUTS,
+                        es -> hasStarted(es.snapshot().restore(restore -> {
+                            wanted.renaming().ifPresent(name -> restore.renamePattern(name.pattern())
+                                    .renameReplacement(name.replacement()));
+                            if (!features.isEmpty()) {
+                                restore.featureStates(features);
+                            }
+                            if (!wanted.settings().isEmpty()) {
+                                restore.indexSettings(settings -> {
+                                    wanted.settings()
+                                            .forEach((key, value) -> settings.otherSettings(key, JsonData.of(value)));
+                                    return settings;
+                                });
+                            }
+                            if (!wanted.leftOut().isEmpty()) {
+                                restore.ignoreIndexSettings(wanted.leftOut());
+                            }
+                            return restore.repository(repository)
+                                    .snapshot(snapshot)
+                                    .waitForCompletion(false)
+                                    .indices(wanted.indices().isEmpty() ? NO_INDICES : wanted.indices())
+                                    .ignoreUnavailable(false)
+                                    .partial(wanted.partial())
+                                    .includeAliases(wanted.aliases())
+                                    .includeGlobalState(wanted.globalState());
+                        })))
+                .forUser();
         return client().askRefusable(
                         Kind.SLOW,
                         request,

@@ -1,6 +1,7 @@
 package dev.shardwright.base.workflow.reconcile;
 
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.base.elasticsearch.answer.ServerWarnings;
 import dev.shardwright.base.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.base.kubernetes.errors.Unreadable;
 import dev.shardwright.base.kubernetes.status.ErrorReporter;
@@ -154,6 +155,21 @@ public final class Workflows<R extends CustomResource<?, S>, S extends HasCondit
             R written = new ClientKubernetesApi(context.getClient()).patchMetadata(resource, Map.of(), annotations);
             source.handleRecentResourceUpdate(id, written, resource);
             return written;
+        }
+
+        @Override
+        public <T> T reportingWarnings(R resource, Supplier<T> attempt) {
+            return ServerWarnings.during(warning -> warn(resource, warning), attempt);
+        }
+
+        private void warn(R resource, String warning) {
+            events.writeOnce(
+                    resource,
+                    EventWriter.Type.Warning,
+                    () -> ServerWarnings.REASON,
+                    warning,
+                    clock.instant(),
+                    resource.getMetadata().getGeneration() + " " + warning);
         }
 
         @Override

@@ -137,10 +137,15 @@ public final class Previewer {
                 .toList();
     }
 
+    private Optional<HasMetadata> earlier(ResourceId id) {
+        return baseline.earlier(id).flatMap(old -> new Resources(List.of(old), any -> false).get(id));
+    }
+
     private ResourceReport completed(ResourceReport report, Resources resources) {
         HasMetadata resource = resources.get(report.id()).orElseThrow();
         boolean exists = report.nodes() > 0 || report.change() == Change.CHANGED || report.change() == Change.UNCHANGED;
-        List<PreviewFinding> problems = new SpecChecks(resources).problems(resource, exists);
+        List<PreviewFinding> problems =
+                new SpecChecks(resources, () -> earlier(report.id())).problems(resource, exists);
         List<PreviewFinding> warnings =
                 withChecklist && report.problems().isEmpty() ? Checklist.warnings(resource, resources) : List.of();
         List<PreviewFinding> ofLicense = resource instanceof ElasticCluster cluster

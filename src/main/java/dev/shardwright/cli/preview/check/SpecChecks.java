@@ -35,12 +35,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Asks the code of each kind for the problems of a spec. The baseline does that for the pods of an ElasticCluster and of a
  * Kibana, because their rules depend on what runs.
+ *
+ * @param earlier the resource before the change
  */
-record SpecChecks(Resources resources) {
+record SpecChecks(Resources resources, Supplier<Optional<HasMetadata>> earlier) {
 
     /** @param exists whether it is known that the resource exists already */
     List<PreviewFinding> problems(HasMetadata resource, boolean exists) {
@@ -83,7 +86,9 @@ record SpecChecks(Resources resources) {
             case Restore restore -> restore(restore);
             case Migration migration -> invalid(MigrationSpecCheck.problem(migration));
             case IndexLifecycle lifecycle -> LifecycleSpecCheck.problems(lifecycle.getSpec());
-            case ClusterContent content -> ContentSpecCheck.problems(content.getSpec());
+            case ClusterContent content ->
+                ContentSpecCheck.problems(
+                        content.getSpec(), () -> earlier.get().map(old -> ((ClusterContent) old).getSpec()));
             case Kibana kibana ->
                 KibanaSpecCheck.ofExternalLogin(kibana, name -> resources.secret(kibana, name)).stream()
                         .toList();

@@ -85,6 +85,11 @@ public final class OldFiles implements Baseline {
     }
 
     @Override
+    public Optional<Manifest> earlier(ResourceId id) {
+        return Optional.ofNullable(ours.get(id)).filter(old -> !invalid.contains(id));
+    }
+
+    @Override
     public List<ResourceReport> compare(List<Manifest> manifests) {
         // Nodes keep what they have from a Secret that is gone.
         List<Manifest> all = new ArrayList<>(foreign);

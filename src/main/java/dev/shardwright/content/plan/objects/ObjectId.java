@@ -10,7 +10,7 @@ public record ObjectId(Section section, String name) implements Comparable<Objec
             Comparator.comparing(ObjectId::section).thenComparing(ObjectId::name);
 
     /** Reads an ID from its text; empty for a section that only a later version of the operator has. */
-    static Optional<ObjectId> parse(String text) {
+    public static Optional<ObjectId> parse(String text) {
         return Arrays.stream(Section.values())
                 .filter(section -> text.startsWith(section.field() + "/"))
                 .map(section -> section.named(text.substring(section.field().length() + 1)))
