@@ -224,6 +224,16 @@ spec:
                     x-kubernetes-map-type: atomic
                     x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                synonymSets:
+                  description: "Synonym sets by name, each with the body of PUT _synonyms/<name>\
+                    \ and at most 10,000 rules. They need Elasticsearch 8.10. If an\
+                    \ index cannot load new rules, the earlier ones are put back."
+                  type: object
+                  additionalProperties:
+                    type: object
+                    x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
               type: object
               x-kubernetes-validations:
                 - message: "exactly one of clusterRef and external must be set: the\
@@ -234,13 +244,15 @@ spec:
                     || self.clusterRef == oldSelf.clusterRef) && (!has(self.external)
                     || !has(oldSelf.external) || self.external.url == oldSelf.external.url)
                 - message: "a ClusterContent can have at most 500 objects in componentTemplates,\
-                    \ indexTemplates, ingestPipelines, lifecyclePolicies, roles, roleMappings\
-                    \ and indices together: move some to another ClusterContent"
+                    \ indexTemplates, ingestPipelines, lifecyclePolicies, synonymSets,\
+                    \ roles, roleMappings and indices together: move some to another\
+                    \ ClusterContent"
                   rule: "(has(self.componentTemplates) ? size(self.componentTemplates)\
                     \ : 0) + (has(self.indexTemplates) ? size(self.indexTemplates)\
                     \ : 0) + (has(self.ingestPipelines) ? size(self.ingestPipelines)\
                     \ : 0) + (has(self.lifecyclePolicies) ? size(self.lifecyclePolicies)\
-                    \ : 0) + (has(self.roles) ? size(self.roles) : 0) + (has(self.roleMappings)\
+                    \ : 0) + (has(self.synonymSets) ? size(self.synonymSets) : 0)\
+                    \ + (has(self.roles) ? size(self.roles) : 0) + (has(self.roleMappings)\
                     \ ? size(self.roleMappings) : 0) + (has(self.indices) ? size(self.indices)\
                     \ : 0) <= 500"
             status:

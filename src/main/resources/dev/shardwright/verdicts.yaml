@@ -164,7 +164,7 @@ rules:
         unless: edit.value.aliases.all(a, oldSelf.indices.exists(i, a in self.indices[i].aliases))
   - loses: definitions
     because: it is deleted
-    edits: [{field: (lifecyclePolicies|ingestPipelines|componentTemplates|indexTemplates).NAME, is: [removed], if: *deletes}]
+    edits: [{field: (synonymSets|lifecyclePolicies|ingestPipelines|componentTemplates|indexTemplates).NAME, is: [removed], if: *deletes}]
 
   - notJudged: a recovery may bring back less, or older data
     edits:
@@ -232,7 +232,7 @@ rules:
       - {of: SnapshotRepository, is: [added]}
       - {of: Restore, if: self != null}
       - {of: ClusterContent, field: clusterRef|external|deletionPolicy|existing, if: oldSelf == null}
-      - {field: (lifecyclePolicies|ingestPipelines|componentTemplates|indices).NAME, is: [added], unless: edit.key.contains('@')}
+      - {field: (synonymSets|lifecyclePolicies|ingestPipelines|componentTemplates|indices).NAME, is: [added], unless: edit.key.contains('@')}
       - {field: indexTemplates.NAME, is: [takesNothing], if: edit.old == null, unless: edit.text.contains('blocks')}
       - {field: indices.NAME.aliases.NAME, is: [added], unless: edit.value.is_write_index}
       - {field: "*.NAME.(template.)?mappings.properties.*", is: [added], if: edit.value.type.startsWith('')}

@@ -58,6 +58,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
         try {
             RecordStore records = new RecordStore(cluster, references);
             OwnerRule owners = records.read(run.resource());
+            new SynonymWriter(cluster).takeBackUnfinished(owners.own());
             if (removes()) {
                 remove(owners, records);
             } else if (!owners.own().released() && !owners.own().entries().isEmpty()) {

@@ -10,6 +10,7 @@ import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Observed;
 import dev.shardwright.content.plan.objects.Section;
+import dev.shardwright.content.plan.synonyms.SynonymSets;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,11 @@ record ContentReader(TargetCluster cluster) {
                     case Outcome.Accepted<Optional<Map<String, JsonNode>>>(var all) -> {
                         objects.put(section, all.orElse(Map.of()));
                         if (all.isEmpty()) {
-                            unavailable.put(section, "the cluster has no API for " + section.field() + ": remove them");
+                            unavailable.put(
+                                    section,
+                                    section == Section.Synonyms
+                                            ? SynonymSets.NEEDED_VERSION
+                                            : "the cluster has no API for " + section.field() + ": remove them");
                         }
                     }
                     case Outcome.Refused<Optional<Map<String, JsonNode>>>(var why) -> {

@@ -17,6 +17,7 @@ import dev.shardwright.content.plan.ContentStatusFactory;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.OwnerRule;
 import dev.shardwright.content.plan.RestoreRule;
+import dev.shardwright.content.plan.SynonymRule;
 import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.Observed;
@@ -91,6 +92,9 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         warnings.keepOnly(declared::has);
         OwnerRule owners = records.read(run.resource());
         Set<String> fileRoles = spec().roles().isEmpty() ? Set.of() : references.fileRoles(run.resource());
+        if (!spec().dryRun()) {
+            new SynonymWriter(cluster).takeBackUnfinished(owners.own());
+        }
         Observed observed = reader.read(declared, owners.own(), fileRoles);
         ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING);
         if (spec().dryRun()) {
@@ -145,8 +149,10 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         Set<Section> changed = EnumSet.noneOf(Section.class);
         plan.changes().forEach(change -> changed.add(change.id().section()));
         Observed after = reader.reread(changed, declared, plan.record(), observed);
-        return ContentPlan.of(declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
+        ContentPlan rest = ContentPlan.of(
+                        declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
                 .withFailures(writer.failures());
+        return SynonymRule.remembering(writer.synonyms().refusals(), rest, declared, after);
     }
 
     private Optional<RestoreRule.Wait> restore() {

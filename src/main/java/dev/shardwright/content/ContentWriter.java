@@ -20,6 +20,7 @@ import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.IndexSettingRule;
 import dev.shardwright.content.plan.OldObjectRule;
 import dev.shardwright.content.plan.RefusalRule;
+import dev.shardwright.content.plan.SynonymRule;
 import dev.shardwright.content.plan.effect.WriteWarnings;
 import dev.shardwright.content.plan.objects.ObjectChange;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
 final class ContentWriter {
     private final TargetCluster cluster;
     private final WriteWarnings warnings;
+    private final SynonymWriter synonyms;
     private final List<ObjectChange> made = new ArrayList<>();
     private final Map<ObjectId, ObjectFinding> failures = new TreeMap<>();
     private final Set<Part> parts = new HashSet<>();
@@ -60,6 +62,11 @@ final class ContentWriter {
     ContentWriter(TargetCluster cluster, WriteWarnings warnings) {
         this.cluster = cluster;
         this.warnings = warnings;
+        this.synonyms = new SynonymWriter(cluster);
+    }
+
+    SynonymWriter synonyms() {
+        return synonyms;
     }
 
     /** The changes that the cluster has accepted. */
@@ -93,7 +100,7 @@ final class ContentWriter {
      */
     void apply(ContentPlan plan, Declared declared, BooleanSupplier mayChangeIndices) {
         Set<ObjectId> unusable = plan.problems().stream().map(ObjectFinding::id).collect(Collectors.toSet());
-        UnaryOperator<List<ObjectChange>> make = changes -> makeAll(changes, unusable, mayChangeIndices);
+        UnaryOperator<List<ObjectChange>> make = changes -> makeAll(changes, declared, unusable, mayChangeIndices);
         setSettings(those(plan.changes(), change -> change.write() instanceof ObjectChange.SetSetting));
         List<ObjectChange> objects =
                 those(plan.changes(), change -> !(change.write() instanceof ObjectChange.SetSetting));
@@ -190,7 +197,7 @@ final class ContentWriter {
 
     /** Returns the changes that have failed. */
     private List<ObjectChange> makeAll(
-            List<ObjectChange> changes, Set<ObjectId> unusable, BooleanSupplier mayChangeIndices) {
+            List<ObjectChange> changes, Declared declared, Set<ObjectId> unusable, BooleanSupplier mayChangeIndices) {
         List<ObjectChange> failed = new ArrayList<>();
         Optional<Boolean> changesIndices = Optional.empty();
         Set<String> aliases = new HashSet<>();
@@ -207,7 +214,8 @@ final class ContentWriter {
                 }
                 continue;
             }
-            Optional<ObjectFinding> problem = missingTemplate(change, unusable);
+            Optional<ObjectFinding> problem =
+                    missingTemplate(change, unusable).or(() -> missingSynonyms(change, declared, unusable));
             if (problem.isEmpty()) {
                 List<String> texts = new ArrayList<>();
                 problem = ServerWarnings.during(texts::add, () -> send(change))
@@ -277,17 +285,32 @@ final class ContentWriter {
                                 + " is applied, because an index gets its templates only once"));
     }
 
+    private Optional<ObjectFinding> missingSynonyms(ObjectChange change, Declared declared, Set<ObjectId> unusable) {
+        return (change.write() instanceof ObjectChange.CreateIndex create
+                        ? SynonymRule.neededBy(create, declared)
+                        : Stream.<ObjectId>of())
+                .filter(set -> declared.has(set) && (unusable.contains(set) || failures.containsKey(set)))
+                .findFirst()
+                .map(set -> new ObjectFinding(
+                        change.id(),
+                        ContentReason.DependencyNotApplied,
+                        "it is created when " + set + " is applied, because its shards need that to start"));
+    }
+
     /** Returns the answer if the change is refused. */
     private Optional<String> send(ObjectChange change) {
         String name = change.id().name();
         Optional<ContentKind> kind = change.id().section().kind();
         return switch (change.write()) {
             case ObjectChange.PutObject(var body) -> put(change, body);
+            case ObjectChange.PutSynonyms put -> synonyms.put(change.id(), put);
             case ObjectChange.DeleteObject unused ->
-                ask(api -> TargetCluster.logDeletion(
-                        change.id().toString(),
-                        "it is no longer declared, and deletionPolicy is Delete",
-                        api.deleteObject(kind.orElseThrow(), name)));
+                kind.filter(ContentKind.SynonymSet::equals)
+                        .flatMap(set -> synonyms.inUse(name))
+                        .or(() -> ask(api -> TargetCluster.logDeletion(
+                                change.id().toString(),
+                                "it is no longer declared, and deletionPolicy is Delete",
+                                api.deleteObject(kind.orElseThrow(), name))));
             case ObjectChange.CreateIndex create -> ask(api -> api.createIndex(name, create.body()));
             case ObjectChange.PutMappings(var mappings) -> ask(api -> api.putMappings(name, mappings));
             case ObjectChange.SetIndexSettings(var settings) -> setIndexSettings(change.id(), settings);

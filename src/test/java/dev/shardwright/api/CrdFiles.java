@@ -205,6 +205,7 @@ final class CrdFiles {
                         "indexTemplates",
                         "ingestPipelines",
                         "lifecyclePolicies",
+                        "synonymSets",
                         "roles",
                         "roleMappings",
                         "indices")

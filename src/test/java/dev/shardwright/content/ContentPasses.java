@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
+import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -126,6 +127,7 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
 
     private Object aboutContent(Object unused, Method method, Object[] arguments) throws ReflectiveOperationException {
         if (method.getName().equals("deleteObject")
+                && arguments[0] == ContentKind.ComponentTemplate
                 && arguments[1].toString().startsWith(ContentSpecRule.OWN_TEMPLATES)) {
             return record(arguments[1].toString().substring(ContentSpecRule.OWN_TEMPLATES.length()), null);
         }

@@ -150,6 +150,12 @@ public final class ContentWorld extends SimulatedResource<ClusterContent, Cluste
         return List.copyOf(content.writes.subList(before, content.writes.size()));
     }
 
+    /** Runs the workflow for a second, or until the operator is killed. */
+    void runOnce() {
+        stopAfter(1);
+        run(run -> new ContentWorkflow(run, new ContentReferences(kubernetes), clusters()));
+    }
+
     /** A user deletes the resource. Returns how long its finalizer stays. */
     public Duration delete() {
         Instant start = instant();

@@ -14,6 +14,7 @@ import dev.shardwright.base.elasticsearch.content.AliasedIndex;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.base.elasticsearch.content.Primaries;
+import dev.shardwright.base.elasticsearch.content.Reload;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.definition.PolicyWriter;
@@ -191,6 +192,46 @@ public final class FakeContent implements ContentApi {
         Stream.of("index_routing", "search_routing").filter(alias::has).forEach(key -> ((ObjectNode) alias)
                 .put(key, alias.get(key).asText()));
         return alias;
+    }
+
+    /** As in 8.15: the syntax is checked first, and the rules are stored before an index refuses a stop word in them. */
+    @Override
+    public Reply<Outcome<Reload>> putSynonyms(String name, ObjectNode body) {
+        if (body.toString().contains("=> =>")) {
+            return refused("Validation Failed: 1: More than one explicit mapping specified in the same synonyms rule");
+        }
+        of(ContentKind.SynonymSet)
+                .put(
+                        name,
+                        body.deepCopy().put("count", body.path("synonyms_set").size()));
+        writes.add("put SynonymSet " + name);
+        if (indices.values().stream().anyMatch(index -> index.settings.containsKey("index.blocks.read_only"))) {
+            return Reply.answer(new Outcome.Refused<>(new ErrorResponse(
+                    403,
+                    "cluster_block_exception",
+                    "blocked by: [FORBIDDEN/5/index read-only (api)]",
+                    List.of(),
+                    List.of())));
+        }
+        ErrorResponse failure = ErrorResponse.ofPart(json("""
+                type: illegal_argument_exception
+                reason: failed to build synonyms
+                caused_by: {type: illegal_argument_exception, reason: "term: the was completely eliminated by analyzer"}
+                """));
+        return accepted(new Reload(usersOf(name)
+                .filter(index -> indices.get(index).isOpen && body.toString().contains("the,"))
+                .collect(Collectors.toMap(index -> index, index -> failure))));
+    }
+
+    @Override
+    public Reply<Outcome<List<String>>> indicesWithSynonyms(String name) {
+        return accepted(usersOf(name).toList());
+    }
+
+    private Stream<String> usersOf(String set) {
+        return indices.keySet().stream().filter(index -> indices.get(index).settings.entrySet().stream()
+                .anyMatch(setting -> setting.getKey().endsWith(".synonyms_set")
+                        && setting.getValue().asText().equals(set)));
     }
 
     @Override

@@ -31,12 +31,13 @@ import java.util.Map;
                 + " + (has(self.indexTemplates) ? size(self.indexTemplates) : 0)"
                 + " + (has(self.ingestPipelines) ? size(self.ingestPipelines) : 0)"
                 + " + (has(self.lifecyclePolicies) ? size(self.lifecyclePolicies) : 0)"
+                + " + (has(self.synonymSets) ? size(self.synonymSets) : 0)"
                 + " + (has(self.roles) ? size(self.roles) : 0)"
                 + " + (has(self.roleMappings) ? size(self.roleMappings) : 0)"
                 + " + (has(self.indices) ? size(self.indices) : 0)" + " <= " + ClusterContentSpec.MOST_OBJECTS,
         message =
                 "a ClusterContent can have at most 500 objects in componentTemplates, indexTemplates, ingestPipelines,"
-                        + " lifecyclePolicies, roles, roleMappings and indices together: move some to another ClusterContent")
+                        + " lifecyclePolicies, synonymSets, roles, roleMappings and indices together: move some to another ClusterContent")
 @RecordBuilder
 public record ClusterContentSpec(
         @Reported @JsonPropertyDescription("The ElasticCluster that gets the content. Either this or external.")
@@ -74,6 +75,13 @@ public record ClusterContentSpec(
                 "ILM policies by name, each with the body of PUT _ilm/policy/<name>, or with the content of its "
                         + "field policy. A delete phase does not check that a snapshot has the index.")
         Map<String, Object> lifecyclePolicies,
+
+        @Reported(Reported.As.NAMES)
+        @SchemaFrom(type = Object.class)
+        @JsonPropertyDescription(
+                "Synonym sets by name, each with the body of PUT _synonyms/<name> and at most 10,000 rules. They need"
+                        + " Elasticsearch 8.10. If an index cannot load new rules, the earlier ones are put back.")
+        Map<String, Object> synonymSets,
 
         @Reported(Reported.As.NAMES)
         @SchemaFrom(type = Object.class)
@@ -132,6 +140,7 @@ public record ClusterContentSpec(
         indexTemplates = inOrder(indexTemplates);
         ingestPipelines = inOrder(ingestPipelines);
         lifecyclePolicies = inOrder(lifecyclePolicies);
+        synonymSets = inOrder(synonymSets);
         roles = inOrder(roles);
         roleMappings = inOrder(roleMappings);
         indices = inOrder(indices);

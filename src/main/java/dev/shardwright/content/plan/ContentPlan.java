@@ -102,6 +102,7 @@ public record ContentPlan(
             }
             return switch (id.section()) {
                 case Settings -> new SettingRule(owners, observed, written.objects()).declared(id, body);
+                case Synonyms -> new SynonymRule(owners, declared, observed).declared(id, body);
                 case Indices -> new IndexRule(owners, declared, observed.indices(), written).declared(id, body);
                 default -> new ObjectRule(owners, observed, written.objects()).declared(id, body);
             };
@@ -121,9 +122,11 @@ public record ContentPlan(
                         : unknown(id).withProblem(new ObjectFinding(id, ContentReason.ObjectRefused, unavailable));
             }
             Entry entry = owners.own().entry(id).orElseThrow();
-            return id.section() == Section.Settings
-                    ? new SettingRule(owners, observed, written.objects()).removed(id, entry)
-                    : new ObjectRule(owners, observed, written.objects()).removed(id, entry);
+            return switch (id.section()) {
+                case Settings -> new SettingRule(owners, observed, written.objects()).removed(id, entry);
+                case Synonyms -> new SynonymRule(owners, declared, observed).removed(id, entry);
+                default -> new ObjectRule(owners, observed, written.objects()).removed(id, entry);
+            };
         }
 
         /** Nothing can be decided, so the object is neither written nor removed nor forgotten. */

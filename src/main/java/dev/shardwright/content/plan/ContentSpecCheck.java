@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.content.plan.effect.ProcessorRule;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Section;
+import dev.shardwright.content.plan.synonyms.SynonymSets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,5 +50,13 @@ public final class ContentSpecCheck {
                         Bodies.of(earlier.get()
                                 .map(spec -> spec.ingestPipelines().get(name))
                                 .orElse(null))));
+    }
+
+    /** @param version that of the ElasticCluster */
+    public static Optional<ResourceFinding> ofVersion(ClusterContentSpec spec, String version) {
+        return ElasticVersion.parse(version)
+                .filter(known -> !spec.synonymSets().isEmpty() && !SynonymSets.areOfferedBy(known))
+                .map(known -> ResourceFinding.stalled(
+                        ContentReason.ObjectRefused, "spec.synonymSets: " + SynonymSets.NEEDED_VERSION));
     }
 }

@@ -10,6 +10,7 @@ import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.OwnerMark;
 import dev.shardwright.content.plan.objects.Section;
+import dev.shardwright.content.plan.synonyms.SynonymSets;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,9 @@ public final class ContentSpecRule {
         if (!body.isObject()) {
             return Optional.of("the body must be an object");
         }
+        if (id.section() == Section.Synonyms) {
+            return SynonymSets.problem(body);
+        }
         List<String> objects = new ArrayList<>(List.of(OwnerMark.place(id.section())));
         if (id.section() == Section.Indices) {
             objects.addAll(List.of("/settings", "/mappings", "/aliases"));
@@ -133,6 +137,7 @@ public final class ContentSpecRule {
                         .map(group -> "this setting cannot be declared: " + group.getValue())
                         .findFirst();
             case Components -> ownPrefix(OWN_TEMPLATES, name);
+            case Synonyms -> ownPrefix(SynonymSets.OWN, name);
             case Roles -> ownPrefix(OWN_ROLES, name);
             default -> Optional.empty();
         };

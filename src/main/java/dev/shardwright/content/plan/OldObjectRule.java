@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record OldObjectRule(List<ObjectFinding> problems) {
     /** The objects of a group use each other: an old template that stays also needs its old pipeline. */
     private static final List<Set<Section>> GROUPS = List.of(
-            Set.of(Section.Policies, Section.Pipelines, Section.Components, Section.Templates),
+            Set.of(Section.Synonyms, Section.Policies, Section.Pipelines, Section.Components, Section.Templates),
             Set.of(Section.Roles, Section.RoleMappings));
 
     /** Elasticsearch has no type of error for these. */

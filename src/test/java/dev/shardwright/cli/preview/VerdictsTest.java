@@ -185,6 +185,8 @@ class VerdictsTest {
             roles: {r: {indices: [{names: [a], privileges: [read]}]}} | roles: {r: {indices: [{names: [a*], privileges: [read, write]}]}} | harmless
             roles: {r: {indices: [{names: [a], privileges: [read]}]}} | roles: {r: {indices: [{names: [a], privileges: [read], query: q}]}} | not judged
             roles: {r: {cluster: [monitor]}} | roles: {r: {}}                                                 | access
+            | synonymSets: {s: {synonyms_set: []}}                                                            | harmless
+            synonymSets: {s: {synonyms_set: []}} | synonymSets: {s: {synonyms_set: [{synonyms: a => b}]}}     | not judged
             ingestPipelines: {p: {processors: []}} | ingestPipelines: {p: {processors: [{drop: {}}]}}         | not judged
             | componentTemplates: {c: {template: {}}}, indexTemplates: {t: {index_patterns: [a-*], composed_of: [c]}} | harmless
             | indexTemplates: {t: {index_patterns: [a-*], composed_of: [elsewhere]}}                          | not judged

@@ -76,6 +76,16 @@ public record ErrorResponse(int status, String type, String reason, List<String>
         return type.equals(UNKNOWN);
     }
 
+    /** The failure of one shard in a successful answer. Only an illegal argument is permanent. */
+    public static ErrorResponse ofPart(JsonNode error) {
+        return new ErrorResponse(
+                500,
+                PlainText.of(error.path("type").asText()),
+                PlainText.of(error.path("reason").asText("")),
+                causes(error),
+                List.of());
+    }
+
     /** The server does not support the request. */
     public static ErrorResponse ofUnknown(RawError error) {
         return new ErrorResponse(error.status(), UNKNOWN, PlainText.of(error.reason()), List.of(), List.of());

@@ -28,6 +28,12 @@ public interface ContentApi {
      */
     Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew);
 
+    /** Stores a synonym set, and reloads the analyzers that use it. It can be stored although the request is refused. */
+    Reply<Outcome<Reload>> putSynonyms(String name, ObjectNode body);
+
+    /** The indices that name a synonym set, also closed and hidden ones. */
+    Reply<Outcome<List<String>>> indicesWithSynonyms(String name);
+
     /** The user with whose roles ILM would run a policy for these names and patterns of indices. */
     Reply<Outcome<PolicyWriter.User>> policyUser(List<String> patterns);
 

@@ -39,6 +39,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     private static String path(ContentKind kind) {
         return switch (kind) {
             case LifecyclePolicy, Pipeline, ComponentTemplate, IndexTemplate -> HttpDefinitions.path(definition(kind));
+            case SynonymSet -> HttpSynonyms.PATH;
             case Role -> "/_security/role";
             case RoleMapping -> "/_security/role_mapping";
         };
@@ -50,7 +51,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
             case Pipeline -> Definition.Kind.Pipeline;
             case ComponentTemplate -> Definition.Kind.ComponentTemplate;
             case IndexTemplate -> Definition.Kind.IndexTemplate;
-            case Role, RoleMapping -> throw new IllegalArgumentException(kind + " is not a definition");
+            case SynonymSet, Role, RoleMapping -> throw new IllegalArgumentException(kind + " is not a definition");
         };
     }
 
@@ -59,6 +60,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
         return switch (kind) {
             case LifecyclePolicy, Pipeline, ComponentTemplate, IndexTemplate ->
                 new NamedDefinitions(client).read(definition(kind), names);
+            case SynonymSet -> new HttpSynonyms(client).sets(names);
             case Role, RoleMapping ->
                 client.ask(Request.get(path(kind), ObjectNode.class, answer -> Optional.of(ContentJson.objects(answer)))
                         .accepting(error -> error.isNoSuchRequest() ? Optional.of(Optional.empty()) : Optional.empty())
@@ -71,6 +73,7 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
     public Reply<Outcome<Done>> putObject(ContentKind kind, String name, ObjectNode body, boolean isNew) {
         String path = path(kind) + "/" + encoded(name);
         return switch (kind) {
+            case SynonymSet -> Outcome.map(putSynonyms(name, body), reload -> new Done());
             case LifecyclePolicy -> new PolicyWriter(client).put(name, body);
             case Pipeline -> change(Request.put(path + PATIENT, body), name);
             case ComponentTemplate, IndexTemplate ->
@@ -78,6 +81,16 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
             case Role, RoleMapping ->
                 change(Request.post(path, body.toString(), ObjectNode.class, ContentJson::stored), name);
         };
+    }
+
+    @Override
+    public Reply<Outcome<Reload>> putSynonyms(String name, ObjectNode body) {
+        return new HttpSynonyms(client).put(name, body);
+    }
+
+    @Override
+    public Reply<Outcome<List<String>>> indicesWithSynonyms(String name) {
+        return new HttpSynonyms(client).indicesWith(name);
     }
 
     private Reply<Outcome<Done>> change(Request<Done> request, String... names) {
@@ -91,6 +104,9 @@ public record HttpContent(ExactNameClient client) implements ContentApi {
 
     @Override
     public Reply<Outcome<Done>> deleteObject(ContentKind kind, String name) {
+        if (kind == ContentKind.SynonymSet) {
+            return new HttpSynonyms(client).delete(name);
+        }
         Request<Done> request = Request.delete(path(kind) + "/" + encoded(name), ObjectNode.class, ContentJson::deleted)
                 .accepting(
                         error -> NamedDefinitions.isNoSuchObject(error) ? Optional.of(new Done()) : Optional.empty());

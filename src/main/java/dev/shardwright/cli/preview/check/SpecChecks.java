@@ -86,15 +86,24 @@ record SpecChecks(Resources resources, Supplier<Optional<HasMetadata>> earlier) 
             case Restore restore -> restore(restore);
             case Migration migration -> invalid(MigrationSpecCheck.problem(migration));
             case IndexLifecycle lifecycle -> LifecycleSpecCheck.problems(lifecycle.getSpec());
-            case ClusterContent content ->
-                ContentSpecCheck.problems(
-                        content.getSpec(), () -> earlier.get().map(old -> ((ClusterContent) old).getSpec()));
+            case ClusterContent content -> content(content);
             case Kibana kibana ->
                 KibanaSpecCheck.ofExternalLogin(kibana, name -> resources.secret(kibana, name)).stream()
                         .toList();
             case ElasticUser user -> user(user);
             default -> List.of();
         };
+    }
+
+    private List<ResourceFinding> content(ClusterContent content) {
+        List<ResourceFinding> problems = new ArrayList<>(ContentSpecCheck.problems(
+                content.getSpec(), () -> earlier.get().map(old -> ((ClusterContent) old).getSpec())));
+        resources
+                .cluster(content, content.getSpec())
+                .flatMap(cluster -> ContentSpecCheck.ofVersion(
+                        content.getSpec(), cluster.getSpec().version()))
+                .ifPresent(problems::add);
+        return problems;
     }
 
     private List<ResourceFinding> repository(SnapshotRepository repository) {

@@ -28,6 +28,9 @@ public record ObjectChange(ObjectId id, Action action, Write write, boolean isRe
 
     public record PutObject(ObjectNode body) implements Write {}
 
+    /** @param earlier the rules to put back if an index cannot load the new ones */
+    public record PutSynonyms(ObjectNode body, ObjectNode earlier) implements Write {}
+
     public record DeleteObject() implements Write {}
 
     /** @param needs the templates of the spec from which the index gets settings that cannot be changed later */

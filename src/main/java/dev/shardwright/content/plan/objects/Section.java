@@ -9,6 +9,7 @@ import java.util.function.Function;
 /** The fields of the spec, in the order in which they are applied: each can need those before it. */
 public enum Section {
     Settings("clusterSettings", null, ClusterContentSpec::clusterSettings),
+    Synonyms("synonymSets", ContentKind.SynonymSet, ClusterContentSpec::synonymSets),
     Policies("lifecyclePolicies", ContentKind.LifecyclePolicy, ClusterContentSpec::lifecyclePolicies),
     Pipelines("ingestPipelines", ContentKind.Pipeline, ClusterContentSpec::ingestPipelines),
     Components("componentTemplates", ContentKind.ComponentTemplate, ClusterContentSpec::componentTemplates),
