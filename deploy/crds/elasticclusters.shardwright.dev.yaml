@@ -1260,6 +1260,7 @@ spec:
                           - ShutdownInProgress
                           - SnapshotRunning
                           - UpgradeBlocked
+                          - WordListsNotVerified
                         type: string
                       maxItems: 10
                       type: array

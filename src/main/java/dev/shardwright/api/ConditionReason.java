@@ -178,6 +178,12 @@ public enum ConditionReason implements Reason {
             "a node cannot be restarted: it holds the only started copy of a shard",
             "add a replica to the index, or accept that it is unavailable during the restart:"
                     + " [ignoreRules](waits.md#ignore-a-rule)"),
+    WordListBroken(
+            Stalled,
+            "True",
+            "a node is not restarted: its new pod could not open an index, because a file of an analyzer is missing or not"
+                    + " valid",
+            "correct the ConfigMap or the mount that the message names: see [word lists](pods.md#if-a-word-list-is-broken)"),
     DataWouldBeLost(
             Stalled,
             "True",

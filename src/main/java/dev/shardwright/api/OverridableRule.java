@@ -27,5 +27,7 @@ public enum OverridableRule {
     /** A node is not stopped before Elasticsearch reports its shutdown as complete. */
     ShutdownInProgress,
     /** No restart, removal, eviction or hibernation stops a node that a running snapshot or restore needs. */
-    SnapshotRunning
+    SnapshotRunning,
+    /** A node is not restarted if its new pod could not load a word list of its indices, or if that is not known. */
+    WordListsNotVerified
 }

@@ -32,6 +32,7 @@ import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.RedIndicesStatus;
 import dev.shardwright.cluster.users.RealmRoles;
 import dev.shardwright.cluster.users.RoleWatch;
+import dev.shardwright.cluster.wordlists.WordListWatch;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -54,6 +55,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
     private final ElasticsearchMonitor monitor;
     private final CertificateWatch certificates;
     private final UpgradeWatch upgrades;
+    private final WordListWatch wordLists;
     private final RealmRoles roles;
     private final ClusterLicense license;
     private final Optional<SecureSettingsLoader> loader;
@@ -70,6 +72,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
             ElasticsearchMonitor monitor,
             CertificateWatch certificates,
             UpgradeWatch upgrades,
+            WordListWatch wordLists,
             RoleWatch roles,
             ClusterLicense license,
             Optional<SecureSettingsLoader> loader,
@@ -78,6 +81,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
         this.monitor = monitor;
         this.certificates = certificates;
         this.upgrades = upgrades;
+        this.wordLists = wordLists;
         this.roles = new RealmRoles(children, roles);
         this.license = license;
         this.loader = loader;
@@ -90,7 +94,11 @@ final class ClusterWatches implements ReconcileSteps.Background {
         followElasticsearch(cluster, result, mode);
         followCertificates(cluster, result);
         loader.ifPresent(l -> loadSecureSettings(l, cluster, result));
-        return Stream.of(followUpgrade(cluster, result), roles.follow(cluster, result), license.follow(cluster, result))
+        return Stream.of(
+                        followUpgrade(cluster, result),
+                        followWordLists(cluster, result),
+                        roles.follow(cluster, result),
+                        license.follow(cluster, result))
                 .flatMap(Optional::stream)
                 .min(Duration::compareTo);
     }
@@ -107,7 +115,16 @@ final class ClusterWatches implements ReconcileSteps.Background {
         return Optional.of(UPGRADE_CHECKS);
     }
 
+    private Optional<Duration> followWordLists(ElasticCluster cluster, ReconcileResult result) {
+        return wordLists.follow(
+                result.cluster(),
+                result.seen(),
+                result.plan().nodes().stream().map(NodePlan::view).toList(),
+                pods -> result.target(cluster, pods));
+    }
+
     void stop(ResourceID id) {
+        wordLists.forget(id);
         monitor.forget(id);
         certificates.forget(id);
         upgrades.forget(id);

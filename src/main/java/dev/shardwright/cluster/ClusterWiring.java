@@ -3,6 +3,7 @@ package dev.shardwright.cluster;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
+import dev.shardwright.base.elasticsearch.analysis.HttpAnalysis;
 import dev.shardwright.base.elasticsearch.license.HttpLicense;
 import dev.shardwright.base.kubernetes.OperatorSettings;
 import dev.shardwright.base.kubernetes.OptionalPermission;
@@ -42,6 +43,7 @@ import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.recovery.ClusterBackups;
 import dev.shardwright.cluster.recovery.ReleasedVolumes;
 import dev.shardwright.cluster.users.RoleWatch;
+import dev.shardwright.cluster.wordlists.WordListWatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -93,15 +95,32 @@ final class ClusterWiring implements AutoCloseable {
         RoleWatch roles = new RoleWatch(clock, BackgroundReads.threads("role-watch"), changed);
         ClusterLicense license = new ClusterLicense(
                 new LicenseWatch(clock, BackgroundReads.threads("license-watch"), changed), HttpLicense::new);
+        WordListWatch wordLists = new WordListWatch(
+                clock,
+                BackgroundReads.threads("word-list-watch"),
+                id -> Optional.ofNullable(client.configMaps()
+                        .inNamespace(id.getNamespace().orElseThrow())
+                        .withName(id.getName())
+                        .get()),
+                HttpAnalysis::new,
+                changed);
         ExternalState externalState = new WatchedExternalState(
-                creationFailures, events, userSecrets, kubernetesNodes, volumeHosts, monitor, upgrades);
+                creationFailures,
+                events,
+                userSecrets,
+                kubernetesNodes,
+                volumeHosts,
+                monitor,
+                upgrades,
+                wordLists::reading);
 
         KubernetesApi api = new ClientKubernetesApi(client);
         Optional<SecureSettingsLoader> loader = settings.reloadSecureSettings()
                 ? Optional.of(new SecureSettingsLoader(
                         new ClientPodShell(client), api, BackgroundReads.threads("secure-settings"), clock))
                 : Optional.empty();
-        watches = new ClusterWatches(monitor, certificates, upgrades, roles, license, loader, caches, directory);
+        watches = new ClusterWatches(
+                monitor, certificates, upgrades, wordLists, roles, license, loader, caches, directory);
         applier = new Applier(api, caches, new WorkloadEdits(new EventWriter(client), clock));
         PendingDeletions deletions = new PendingDeletions();
         PlanExecutor executor = new PlanExecutor(

@@ -86,6 +86,12 @@ public final class Scene {
         return this;
     }
 
+    /** Adds fields to a pool of the desired spec. */
+    public Scene wantsInPool(String pool, String fields) {
+        wantedPools = wantedPools.replace("{name: " + pool + ",", "{name: " + pool + ", " + fields + ",");
+        return this;
+    }
+
     public Scene version(String running, String wanted) {
         runningVersion = running;
         wantedVersion = wanted;

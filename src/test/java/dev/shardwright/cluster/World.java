@@ -14,6 +14,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observation.CreationFailure;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
+import dev.shardwright.cluster.observation.WordListReading;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.revision.PodInputs;
@@ -59,6 +60,7 @@ public final class World {
     private final Map<String, VolumeHost> volumeHosts = new HashMap<>();
     private ElasticsearchFacts facts = ElasticsearchFacts.NONE;
     private Optional<SecureSettingsChange> change = Optional.empty();
+    private Optional<WordListReading> wordLists = Optional.empty();
     private Optional<UpgradeReading> upgrade = Optional.of(Fixtures.read(Fixtures.NOW, Fixtures.upgradeFacts()));
 
     public World(ElasticCluster cluster) {
@@ -312,6 +314,11 @@ public final class World {
         return this;
     }
 
+    public World wordLists(WordListReading reading) {
+        wordLists = Optional.of(reading);
+        return this;
+    }
+
     public Observation observe() {
         return new Observation(
                 List.copyOf(statefulSets),
@@ -329,6 +336,7 @@ public final class World {
                 change,
                 Map.copyOf(creationFailures),
                 upgrade,
+                wordLists,
                 Map.copyOf(events),
                 false,
                 false);

@@ -3,10 +3,12 @@ package dev.shardwright.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.wordlists.WordListScene;
 import dev.shardwright.simulation.elasticsearch.Copy;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.elasticsearch.Volume;
+import dev.shardwright.simulation.guarantee.WordListsLoad;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -227,6 +229,15 @@ enum ScriptedStory {
                 "master: 1, data: 3",
                 "placement: {zoneKey: topology.kubernetes.io/zone}\nupdate: {maxUnavailable: 2, restartTrigger: now}"));
     }),
+    /** The spec mounts a ConfigMap with a broken word list, and then another one. */
+    WORD_LIST_BROKEN(spec("master: 1, data: 2"), d -> {
+        d.settle();
+        d.index(2, 1);
+        d.settle();
+        d.apply(withWords(WordListsLoad.BROKEN));
+        assertThat(d.awaitStalled("WordListBroken")).contains("a new pod of pool data cannot open the index");
+        d.apply(withWords("words"));
+    }),
     /** One of three masters is removed while the others need a restart. */
     VOTERS_CHANGE_BEFORE_RESTART(spec("master+data: 3"), d -> {
         d.settle();
@@ -440,5 +451,12 @@ enum ScriptedStory {
                             parts[0].replaceAll("s$", "").replace('+', ',')));
         }
         return yaml.append(String.join("\n", more)).toString();
+    }
+
+    private static String withWords(String configMap) {
+        return spec("master: 1, data: 2")
+                .replace(
+                        "roles: [data],",
+                        "roles: [data], " + WordListScene.mount("configMap: {name: " + configMap + "}", "") + ",");
     }
 }

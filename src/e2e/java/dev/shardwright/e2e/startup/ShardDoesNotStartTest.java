@@ -67,8 +67,10 @@ class ShardDoesNotStartTest {
         namespace.delete();
     }
 
+    /** The rule would hold the restart: see {@link WordListsTest}. */
     private static ClusterManifest mountedAt(String directory, ClusterManifest manifest) {
-        return manifest.putInPool("node", "podTemplate", """
+        return manifest.put("/update/ignoreRules", "[WordListsNotVerified]")
+                .putInPool("node", "podTemplate", """
                 spec:
                   volumes: [{name: words, configMap: {name: words}}]
                   containers:

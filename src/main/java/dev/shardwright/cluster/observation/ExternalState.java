@@ -34,4 +34,7 @@ public interface ExternalState {
 
     /** The last reading of what decides about an upgrade; empty if there is none. */
     Optional<UpgradeReading> upgrade(ElasticCluster cluster);
+
+    /** The last check of the files that analyzers name; empty if there is none. */
+    Optional<WordListReading> wordLists(ElasticCluster cluster);
 }

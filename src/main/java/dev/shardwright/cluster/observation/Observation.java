@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * @param secureSettingsChange the last change of secure settings, if running nodes must reload it
  * @param creationFailures by StatefulSet: why Kubernetes did not create one of its pods
  * @param upgrade what decides about an upgrade; empty if it was not needed or not read yet
+ * @param wordLists the last check of the files of analyzers; empty if it was not needed or not made yet
  * @param events by UID of a pod or a volume claim: its last event of each reason
  * @param mayHaveClients whether the Service of the cluster is open, and a pod is ready
  * @param writesBackups whether the cluster has a SnapshotRepository for its own backups
@@ -63,6 +64,7 @@ public record Observation(
         Optional<SecureSettingsChange> secureSettingsChange,
         Map<String, CreationFailure> creationFailures,
         Optional<UpgradeReading> upgrade,
+        Optional<WordListReading> wordLists,
         Map<String, List<ObjectEvent>> events,
         boolean mayHaveClients,
         boolean writesBackups) {
@@ -98,6 +100,7 @@ public record Observation(
                 secureSettingsChange,
                 creationFailures,
                 upgrade,
+                Optional.empty(),
                 Map.of(),
                 false,
                 false);
@@ -142,6 +145,7 @@ public record Observation(
                 change,
                 creationFailures,
                 upgrade,
+                wordLists,
                 events,
                 mayHaveClients,
                 writes);

@@ -75,6 +75,7 @@ public final class Observer {
                 Optional.empty(),
                 externalState.creationFailures(statefulSets),
                 externalState.upgrade(cluster),
+                externalState.wordLists(cluster),
                 externalState.events(Stream.of(pods, trialPods, claims)
                         .<HasMetadata>flatMap(List::stream)
                         .toList()),

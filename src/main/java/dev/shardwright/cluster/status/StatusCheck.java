@@ -25,6 +25,7 @@ enum StatusCheck {
     RefusedStep(Kind.CAUSE, report -> Finding.of(FailedStep.problem(report.seen(), report.plan(), report.commands()))),
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
+    BrokenWordList(Kind.CAUSE, WordListFindings::heldRestart),
     RefusedReplacement(Kind.CAUSE, ChangeFindings::replacements),
     FailingChange(
             Kind.CAUSE, report -> Finding.of(MinReadyWait.problem(report.plan().nodes()))),
@@ -55,6 +56,7 @@ enum StatusCheck {
     Election(Kind.WAIT, report -> NodeFindings.election(report, false)),
     PendingPod(Kind.WAIT, KubernetesWaits::pending),
     Disruption(Kind.WAIT, Outage::current),
+    WordLists(Kind.ADVICE, WordListFindings::advice),
     LongStart(Kind.ADVICE, NodeStarts::slow),
     LateAnswers(Kind.ADVICE, SlowMaster::of),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),

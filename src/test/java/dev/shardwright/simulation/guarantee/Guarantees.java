@@ -45,6 +45,7 @@ public final class Guarantees implements OperatorWrites {
                 new RoleStaysAvailable(downtime),
                 new HealthyBeforeRestart(),
                 new RelocationsFinish(),
+                new WordListsLoad(),
                 new RestartAnnounced(),
                 new ShutdownPrepared(),
                 new SnapshotsFinish(),

@@ -8,6 +8,8 @@ import dev.shardwright.cluster.observation.ObjectEvent;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
+import dev.shardwright.cluster.observation.WordListReading;
+import dev.shardwright.simulation.guarantee.WordListsLoad;
 import dev.shardwright.simulation.kubernetes.Infrastructure;
 import dev.shardwright.simulation.kubernetes.StatefulSetController;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -99,5 +101,24 @@ final class SimExternalState implements ExternalState {
     @Override
     public Optional<UpgradeReading> upgrade(ElasticCluster cluster) {
         return Optional.of(Fixtures.read(Instant.MAX, Fixtures.upgradeFacts()));
+    }
+
+    /** Each index names a file, and a pool has a broken one if its podTemplate mounts {@link WordListsLoad#BROKEN}. */
+    @Override
+    public Optional<WordListReading> wordLists(ElasticCluster cluster) {
+        List<WordListReading.Broken> broken = cluster.getSpec().nodePools().stream()
+                .filter(WordListsLoad::isBrokenIn)
+                .map(pool -> new WordListReading.Broken(pool.name(), indices(), true, "a rule is not valid"))
+                .toList();
+        return Optional.of(new WordListReading(
+                cluster.getMetadata().getGeneration(), true, clock.instant(), Optional.empty(), broken));
+    }
+
+    private List<String> indices() {
+        return facts.get()
+                .known()
+                .flatMap(ElasticsearchFacts.Known::details)
+                .map(details -> details.table().indices())
+                .orElse(List.of());
     }
 }

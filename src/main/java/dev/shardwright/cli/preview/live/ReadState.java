@@ -10,6 +10,7 @@ import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
+import dev.shardwright.cluster.observation.WordListReading;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -74,5 +75,11 @@ public record ReadState(Map<String, Optional<Secret>> secrets, Map<String, Strin
     @Override
     public String toString() {
         return "ReadState" + secrets.keySet();
+    }
+
+    /** A preview does not check word lists. */
+    @Override
+    public Optional<WordListReading> wordLists(ElasticCluster cluster) {
+        return Optional.empty();
     }
 }

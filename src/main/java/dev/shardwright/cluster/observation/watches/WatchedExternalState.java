@@ -8,6 +8,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.observation.VolumeHost;
+import dev.shardwright.cluster.observation.WordListReading;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -17,6 +18,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The data from watches and polls. */
 public record WatchedExternalState(
@@ -26,7 +28,8 @@ public record WatchedExternalState(
         KubernetesNodes nodes,
         VolumeHostWatch volumeHosts,
         ElasticsearchMonitor monitor,
-        UpgradeWatch upgrades)
+        UpgradeWatch upgrades,
+        Function<ResourceID, Optional<WordListReading>> wordListReadings)
         implements ExternalState {
 
     @Override
@@ -62,5 +65,10 @@ public record WatchedExternalState(
     @Override
     public Optional<UpgradeReading> upgrade(ElasticCluster cluster) {
         return upgrades.reading(ResourceID.fromResource(cluster));
+    }
+
+    @Override
+    public Optional<WordListReading> wordLists(ElasticCluster cluster) {
+        return wordListReadings.apply(ResourceID.fromResource(cluster));
     }
 }

@@ -18,6 +18,7 @@ import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.DrainRules;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.TakeoverRules;
+import dev.shardwright.cluster.plan.rules.WordListRule;
 import dev.shardwright.cluster.resources.revision.Revision;
 import java.time.Instant;
 import java.util.List;
@@ -159,6 +160,7 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
                             SharesShardWithDownNode,
                             WouldLoseQuorum,
                             DataWouldBeLost -> true;
+                    case WordListsNotVerified -> WordListRule.isBrokenFor(node, s.cluster(), s.seen());
                     case NodeSilent ->
                         !node.idle()
                                 && node.silence().filter(Silence::isRequested).isEmpty();

@@ -71,6 +71,8 @@ public enum NodeRule {
     ColderTierOutdated(Set.of(Restart), RestartRules::colderTierOutdated),
     /** The StatefulSet must have the new pod template, so that a deleted pod is created from it. */
     StatefulSetOutdated(Set.of(Restart), RestartRules::statefulSetOutdated),
+    /** The new pod must be able to load the files that the analyzers of the node's indices name. */
+    WordListsNotVerified(Set.of(Restart), WordListRule::wordListsNotVerified),
     /** The cluster must be green, or yellow only because of replicas that no node can hold. But see {@link DamageRule}. */
     ClusterNotHealthy(Set.of(Restart), HealthRule::clusterNotHealthy),
     /** Fewer than update.maxUnavailable nodes must be down. */

@@ -11,6 +11,7 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.UnhealthyScene;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.context.ShutdownRegistrations;
+import dev.shardwright.cluster.wordlists.WordListScene;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -207,6 +208,7 @@ class EveryRuleHoldsTest {
                         restart().answers(a -> a.shards("logs/0: es-data-2 es-data-1")
                                 .snapshotOn("es-data-2")),
                         "es-data-2"));
+        cases.put(NodeRule.WordListsNotVerified, new Case(WordListScene.restart(), "es-data-2"));
         cases.put(NodeRule.RestartNotRegistered, new Case(restart().answers(Answer::shutdowns), "es-data-2"));
         cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
         Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownRegistrations.RESTART, Fixtures.NOW, false);
