@@ -1,6 +1,7 @@
 package dev.shardwright.kibana;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.PodUser;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.kibana.Kibana;
@@ -101,16 +102,22 @@ final class KibanaObserver {
     /** The cluster is not asked while there are orphans, because nothing is decided before their adoption. */
     private ObservedCluster cluster(KibanaView view) {
         KibanaCluster access = KibanaCluster.of(view.kibana(), link.state(view.kibana(), view.spec()));
-        PodUser podUser = link.resource(view.kibana(), view.spec())
-                .map(cluster -> cluster.getSpec().podUser())
-                .orElse(PodUser.Image);
+        Optional<ElasticClusterSpec> spec =
+                link.resource(view.kibana(), view.spec()).map(ElasticCluster::getSpec);
+        PodUser podUser = spec.map(ElasticClusterSpec::podUser).orElse(PodUser.Image);
+        boolean namesOwnCertificate =
+                spec.map(found -> found.http().tls().secretName()).isPresent();
         if (access.target().isEmpty() || !view.orphans().isEmpty()) {
-            return new ObservedCluster(access, Optional.empty(), Optional.empty(), podUser);
+            return new ObservedCluster(access, Optional.empty(), Optional.empty(), podUser, namesOwnCertificate);
         }
         Optional<Reply<PolledCluster>> answer =
                 ask(view, access, access.target().get());
         return new ObservedCluster(
-                access, answer, answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)), podUser);
+                access,
+                answer,
+                answer.flatMap(Reply::asOptional).flatMap(facts -> goal(view, facts)),
+                podUser,
+                namesOwnCertificate);
     }
 
     private Optional<Reply<PolledCluster>> ask(KibanaView view, KibanaCluster access, Target target) {

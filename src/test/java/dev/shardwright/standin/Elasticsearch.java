@@ -65,6 +65,7 @@ final class Elasticsearch {
                 .sslContext(Pem.client(
                         settings.list("elasticsearch.ssl.certificateAuthorities"),
                         settings.text("elasticsearch.ssl.verificationMode").orElse("full"),
+                        settings.text("elasticsearch.customHeaders.host"),
                         keys))
                 .build();
     }

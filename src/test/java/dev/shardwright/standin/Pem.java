@@ -15,8 +15,10 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -57,8 +59,11 @@ final class Pem {
 
     /**
      * The context for a client that trusts these authorities. It checks the server's host name only with {@code full}.
+     *
+     * @param hostHeader Node.js checks this name in place of that of the address
      */
-    static SSLContext client(List<String> authorities, String verificationMode, KeyManager... keys)
+    static SSLContext client(
+            List<String> authorities, String verificationMode, Optional<String> hostHeader, KeyManager... keys)
             throws IOException, GeneralSecurityException {
         KeyStore store = null;
         if (!authorities.isEmpty()) {
@@ -74,8 +79,10 @@ final class Pem {
         TrustManager[] managers = trust.getTrustManagers();
         if (!verificationMode.equals("full")) {
             managers = new TrustManager[] {
-                new AnyHost((X509TrustManager) managers[0], verificationMode.equals("certificate"))
+                new AnyHost((X509TrustManager) managers[0], verificationMode.equals("certificate"), Optional.empty())
             };
+        } else if (hostHeader.isPresent()) {
+            managers = new TrustManager[] {new AnyHost((X509TrustManager) managers[0], true, hostHeader)};
         }
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, managers, null);
@@ -114,10 +121,12 @@ final class Pem {
     private static final class AnyHost extends X509ExtendedTrustManager {
         private final X509TrustManager manager;
         private final boolean verifies;
+        private final Optional<String> name;
 
-        AnyHost(X509TrustManager manager, boolean verifies) {
+        AnyHost(X509TrustManager manager, boolean verifies, Optional<String> name) {
             this.manager = manager;
             this.verifies = verifies;
+            this.name = name;
         }
 
         @Override
@@ -125,6 +134,18 @@ final class Pem {
             if (verifies) {
                 manager.checkServerTrusted(chain, type);
             }
+            if (name.isPresent() && !hasName(chain[0], name.get())) {
+                throw new CertificateException("Host: " + name.get() + ". is not in the cert's altnames");
+            }
+        }
+
+        private static boolean hasName(X509Certificate certificate, String name) throws CertificateException {
+            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+            if (names == null) {
+                return certificate.getSubjectX500Principal().getName().contains("CN=" + name);
+            }
+            String wildcard = name.replaceFirst("^[^.]+[.]", "*.");
+            return names.stream().anyMatch(entry -> name.equals(entry.get(1)) || wildcard.equals(entry.get(1)));
         }
 
         @Override

@@ -7,6 +7,8 @@ import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.base.certificates.CompanyAuthority;
 import dev.shardwright.base.certificates.LeafRequest;
+import dev.shardwright.base.kubernetes.KibanaNames;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -91,6 +93,41 @@ class TrustTest {
         // Another name opens new connections, with the new certificate.
         awaitSearch(central, "again");
         assertThat(List.of(archive.incarnations(), central.incarnations())).isEqualTo(pods);
+    }
+
+    @Test
+    @DisplayName("Kibana checks a name of the cluster's own certificate, which lacks that of the Service")
+    void kibanaChecksOwnCertificate(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        KibanaResource.provideImages(AVAILABLE.newest());
+        TestNamespace namespace = namespaces.open("own-name");
+        Duration validity = Duration.ofDays(90);
+        CertificateAuthority company = CertificateAuthority.create("company", Instant.now(), validity);
+        IssuedCertificate own =
+                company.issue(LeafRequest.of("search", List.of("*.example.org")), Instant.now(), validity.dividedBy(2));
+        namespace.apply(new SecretBuilder()
+                .withNewMetadata()
+                .withName("own")
+                .endMetadata()
+                .withStringData(Map.of(
+                        "tls.crt",
+                        own.certificatePem(),
+                        "tls.key",
+                        own.privateKeyPem(),
+                        "ca.crt",
+                        company.certificatePem()))
+                .build());
+        Cluster cluster =
+                namespace.apply(SINGLE.put("/http/tls/secretName", "own")).awaitGreen();
+
+        KibanaResource kibana = new KibanaResource(cluster, "logs").apply().awaitReady();
+
+        assertThat(kibana.runsConnector(kibana.createConnector())).isTrue();
+        String revision =
+                kibana.pods().getFirst().getMetadata().getAnnotations().get(Labels.REVISION);
+        assertThat(namespace.secret(KibanaNames.config("logs"), revision + "-kibana.yml"))
+                .containsPattern("verificationMode\\W+full")
+                .containsPattern("customHeaders.host\\W+\\S+-http.example.org");
     }
 
     @Test

@@ -172,7 +172,7 @@ final class ConfigurationRule {
                 view.kibana(),
                 allowed,
                 KibanaCluster.connection(
-                        view.kibana(), cluster.access().target().orElseThrow()),
+                        view.kibana(), cluster.access().target().orElseThrow(), cluster.namesOwnCertificate()),
                 cluster.acceptedLogin(view).orElseThrow(),
                 keys,
                 secureSettings.values(),

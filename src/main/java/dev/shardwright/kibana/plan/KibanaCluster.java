@@ -6,6 +6,7 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.kibana.KibanaSpec;
+import dev.shardwright.base.certificates.CertificateInfo;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.Target;
@@ -13,8 +14,10 @@ import dev.shardwright.base.elasticsearch.target.Trust;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.cluster.users.KibanaTrust;
+import dev.shardwright.kibana.plan.rules.CertificateNameRule;
 import dev.shardwright.kibana.plan.rules.KibanaLogin;
 import dev.shardwright.kibana.resources.Connection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -80,15 +83,26 @@ public record KibanaCluster(LinkState link, Optional<KibanaLogin> login, Optiona
         return view.spec().clusterRef() != null && !login(view).equals(view.deployedLogin());
     }
 
-    static Connection connection(Kibana kibana, Target target) {
+    /**
+     * @param keepsOwnCertificate false while the nodes change from a user's certificate to the operator's, which has other names
+     */
+    static Connection connection(Kibana kibana, Target target, boolean keepsOwnCertificate) {
         KibanaSpec spec = kibana.getSpec();
-        boolean isPinned = target.trust() instanceof Trust.Given given
-                && given.pinnedLeafPem().isPresent();
-        String url = spec.external() != null
-                ? spec.external().url()
-                : (target.tls() ? "https://" : "http://")
-                        + Names.httpService(spec.clusterRef().name()) + "."
-                        + kibana.getMetadata().getNamespace() + ".svc:" + Names.HTTP_PORT;
-        return new Connection(url, KibanaTrust.authorities(target), !isPinned, target.clientCertificate());
+        List<String> authorities = KibanaTrust.authorities(target);
+        if (spec.external() != null) {
+            return new Connection(spec.external().url(), authorities, true, target.clientCertificate());
+        }
+        String service = Names.httpService(spec.clusterRef().name()) + "."
+                + kibana.getMetadata().getNamespace() + ".svc";
+        Optional<String> own = target.trust() instanceof Trust.Given given ? given.pinnedLeafPem() : Optional.empty();
+        Optional<String> name = target.tls()
+                ? own.flatMap(CertificateInfo::parse).flatMap(info -> CertificateNameRule.choose(info, service))
+                : Optional.empty();
+        return new Connection(
+                (target.tls() ? "https://" : "http://") + service + ":" + Names.HTTP_PORT,
+                authorities,
+                own.isEmpty(),
+                name.filter(chosen -> keepsOwnCertificate || chosen.equals(service)),
+                target.clientCertificate());
     }
 }

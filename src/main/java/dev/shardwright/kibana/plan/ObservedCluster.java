@@ -20,9 +20,14 @@ import java.util.Optional;
  * @param answer empty if the cluster cannot be asked, or has not answered yet
  * @param goal the version in the spec of the cluster. It is read only while Kibana is to be newer than the nodes
  * @param podUser the value in the spec of the cluster; Image for an external one
+ * @param namesOwnCertificate whether the spec of the cluster has http.tls.secretName
  */
 public record ObservedCluster(
-        KibanaCluster access, Optional<Reply<PolledCluster>> answer, Optional<ElasticVersion> goal, PodUser podUser) {
+        KibanaCluster access,
+        Optional<Reply<PolledCluster>> answer,
+        Optional<ElasticVersion> goal,
+        PodUser podUser,
+        boolean namesOwnCertificate) {
 
     /** Whether the operator has just started, and has not seen the cluster yet. */
     boolean mayExist() {

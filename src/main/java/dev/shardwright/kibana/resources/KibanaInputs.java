@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Everything that decides what the pods of a Kibana are like. While it is the same, the pods are the same, also after an
@@ -35,12 +36,14 @@ public record KibanaInputs(
     }
 
     /**
-     * Whether the pods of a revision can stay. Earlier releases did not take the podUser from the cluster, so that
-     * alone restarts no pod.
+     * Whether the pods of a revision can stay. Earlier releases did not take the podUser from the cluster, and checked no
+     * name of a user's own certificate, so these alone restart no pod.
      */
     boolean matches(String revision) {
-        return revision.equals(revision())
-                || (kibana.getSpec().podUser() == null && revision.equals(revisionWith(PodUser.Image)));
+        return Stream.of(connection.ownName(), Optional.<String>empty())
+                .distinct()
+                .anyMatch(name -> revision.equals(revisionWith(podUser(), name))
+                        || (kibana.getSpec().podUser() == null && revision.equals(revisionWith(PodUser.Image, name))));
     }
 
     /**
@@ -48,10 +51,10 @@ public record KibanaInputs(
      * field must be added only if it is set, or all Kibanas restart when the operator is upgraded.
      */
     public String revision() {
-        return revisionWith(podUser());
+        return revisionWith(podUser(), connection.ownName());
     }
 
-    private String revisionWith(PodUser podUser) {
+    private String revisionWith(PodUser podUser, Optional<String> ownName) {
         KibanaSpec spec = kibana.getSpec();
         Map<String, Object> all = new TreeMap<>();
         all.put("version", version.toString());
@@ -67,6 +70,7 @@ public record KibanaInputs(
         all.put("labels", spec.metadata().labels());
         all.put("annotations", spec.metadata().annotations());
         connection.client().ifPresent(client -> all.put("clientCertificate", client.certificatePem()));
+        ownName.ifPresent(name -> all.put("ownName", name));
         certificate.ifPresent(pem -> all.put("certificate", pem));
         Optional.ofNullable(spec.image()).ifPresent(image -> all.put("image", image));
         Optional.ofNullable(spec.publicBaseUrl()).ifPresent(url -> all.put("publicBaseUrl", url));

@@ -16,6 +16,9 @@ import java.util.TreeMap;
 public final class KibanaYml {
     private static final String USERNAME = "elasticsearch.username";
     private static final String PASSWORD = "elasticsearch.password";
+    private static final String VERIFICATION = "elasticsearch.ssl.verificationMode";
+    private static final String HEADERS = "elasticsearch.customHeaders";
+    private static final String HOST_HEADER = HEADERS + ".host";
 
     private KibanaYml() {}
 
@@ -43,11 +46,23 @@ public final class KibanaYml {
             settings.put("status.allowAnonymous", true);
         }
         settings.putAll(elasticsearch(inputs.connection(), inputs.login()));
+        inputs.connection().ownName().ifPresent(name -> checkName(name, settings));
         inputs.connection().client().ifPresent(client -> presentCertificate(settings));
         settings.putAll(inputs.keys());
         settings.computeIfPresent(
                 KeysRule.EARLIER, (name, keys) -> without(inputs.keys().get(KeysRule.SAVED_OBJECTS), keys));
         return YmlSettings.write(settings);
+    }
+
+    /**
+     * Node.js checks the certificate against the Host header, and not against the address. A user's own header could have a
+     * name that the certificate lacks.
+     */
+    private static void checkName(String name, Map<String, Object> settings) {
+        if (settings.keySet().stream().noneMatch(key -> key.equals(HEADERS) || key.equalsIgnoreCase(HOST_HEADER))) {
+            settings.put(HOST_HEADER, name);
+            settings.put(VERIFICATION, "full");
+        }
     }
 
     /** Without the last setting, Kibana shows no certificate in the requests of its users. The settings for a certificate
@@ -77,7 +92,7 @@ public final class KibanaYml {
         settings.put(USERNAME, login.username());
         settings.put(PASSWORD, login.password());
         if (connection.url().startsWith("https:")) {
-            settings.put("elasticsearch.ssl.verificationMode", connection.checksNames() ? "full" : "certificate");
+            settings.put(VERIFICATION, connection.checksNames() ? "full" : "certificate");
         }
         if (!connection.authorities().isEmpty()) {
             settings.put("elasticsearch.ssl.certificateAuthorities", List.of(KibanaPod.AUTHORITIES));

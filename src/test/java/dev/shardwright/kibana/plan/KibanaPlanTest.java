@@ -236,7 +236,7 @@ class KibanaPlanTest {
     private KibanaObservation observation() {
         return new KibanaObservation(
                 KibanaView.of(kibana, NOW, Map.copyOf(secrets), List.copyOf(objects), List.of()),
-                new ObservedCluster(access, answer, Optional.empty(), podUserOfCluster),
+                new ObservedCluster(access, answer, Optional.empty(), podUserOfCluster, false),
                 Optional.empty(),
                 snapshot);
     }

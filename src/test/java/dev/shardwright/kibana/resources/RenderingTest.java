@@ -9,6 +9,7 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.apply.Drift;
+import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import dev.shardwright.kibana.plan.rules.KeysRule;
 import dev.shardwright.kibana.plan.rules.KibanaLogin;
 import dev.shardwright.kibana.plan.rules.PodState;
@@ -133,6 +134,40 @@ class RenderingTest {
                         r.version(), r.revision(), true, true, false, Optional.empty(), Optional.empty(), ""))
                 .toList());
         return rendering.config(inputs().kibana(), before, rollout);
+    }
+
+    @Test
+    void podsThatCheckNoNameStayUntilTheirNextChange() {
+        Rendering earlier = Rendering.of(withOwnCertificate("own", null), Optional.empty(), REGISTRY);
+        assertThat(YmlSettings.read(earlier.yml(), "elasticsearch.ssl.verificationMode", String.class))
+                .contains("certificate");
+        assertThat(Rendering.of(withOwnCertificate("own", "search.example.org"), Optional.of(earlier), REGISTRY))
+                .isSameAs(earlier);
+
+        Rendering renewed =
+                Rendering.of(withOwnCertificate("renewed", "search.example.org"), Optional.of(earlier), REGISTRY);
+        assertThat(YmlSettings.read(renewed.yml(), "elasticsearch.ssl.verificationMode", String.class))
+                .contains("full");
+        assertThat(YmlSettings.read(renewed.yml(), "elasticsearch.customHeaders.host", String.class))
+                .contains("search.example.org");
+
+        assertThat(Rendering.of(withOwnCertificate("renewed", null), Optional.of(renewed), REGISTRY)
+                        .yml())
+                .as("the nodes are about to get a certificate without that name")
+                .doesNotContain("search.example.org");
+    }
+
+    @Test
+    void aHostHeaderOfTheUserIsNotCheckedAgainstTheCertificate() {
+        fields = "config: {elasticsearch.customHeaders: {Host: proxy.example.org}}";
+        String yml = KibanaYml.of(withOwnCertificate("own", "search.example.org"));
+        assertThat(yml).contains("proxy.example.org").doesNotContain("search.example.org");
+        assertThat(YmlSettings.read(yml, "elasticsearch.ssl.verificationMode", String.class))
+                .contains("certificate");
+
+        fields = "config: {elasticsearch.customHeaders: {X-Team: shop}}";
+        assertThat(KibanaYml.of(withOwnCertificate("own", "search.example.org")))
+                .contains("shop", "search.example.org");
     }
 
     private static String[] keys(Rendering rendering) {
@@ -262,7 +297,16 @@ class RenderingTest {
         return template.getSpec().getContainers().getFirst();
     }
 
+    private KibanaInputs withOwnCertificate(String pem, String name) {
+        return inputs(new Connection(
+                "https://es-http.ns.svc:9200", List.of("ca", pem), false, Optional.ofNullable(name), client));
+    }
+
     private KibanaInputs inputs() {
+        return inputs(new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, client));
+    }
+
+    private KibanaInputs inputs(Connection connection) {
         Kibana kibana = Serialization.unmarshal(
                 "metadata: {name: kb, namespace: ns, uid: u}\nspec:\n"
                         + ("clusterRef: {name: es}\n" + fields).indent(2),
@@ -270,7 +314,7 @@ class RenderingTest {
         return new KibanaInputs(
                 kibana,
                 ElasticVersion.parse(version).orElseThrow(),
-                new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, client),
+                connection,
                 new KibanaLogin("shardwright-kibana-kb-1", "secret"),
                 KEYS,
                 secure,
