@@ -87,6 +87,9 @@ public final class Labels {
     /** Annotation on pods: their version of Elasticsearch. */
     public static final String VERSION = Names.GROUP + "/version";
 
+    /** Annotation on the volume claims of a cluster that has had backups: the version that has last used the volume. */
+    public static final String DATA_VERSION = Names.GROUP + "/data-version";
+
     /** Annotation in a pod template, by {@code kubectl rollout restart}. */
     public static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
     /** Annotation on a pod, by a user: a request to restart it. The value begins with the UID of that pod. */

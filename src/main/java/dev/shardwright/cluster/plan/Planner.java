@@ -22,10 +22,12 @@ import dev.shardwright.cluster.plan.nodes.SuspensionRule;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.problems.StuckPods;
+import dev.shardwright.cluster.plan.rules.ClusterHibernationRule;
 import dev.shardwright.cluster.plan.rules.DeletedVolumes;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.spec.ClusterSpecRule;
+import dev.shardwright.cluster.plan.spec.KeptVolumesUpgradeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshotPlanner;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
@@ -80,6 +82,7 @@ public final class Planner {
                         suspension.map(SuspensionRule.Decision::problem).stream(),
                         ClusterSpecRule.check(cluster, seen, revisions).stream(),
                         DeletedVolumes.hibernation(cluster, seen).stream(),
+                        KeptVolumesUpgradeRule.hold(cluster, seen).stream(),
                         known.stream())
                 .flatMap(found -> found)
                 .toList();
@@ -136,7 +139,7 @@ public final class Planner {
                 .readOnly(isReadOnly(s.seen()))
                 .evictionsAllowed(EvictionRule.allowsOne(s, may.applySpec() ? nodes : List.of()))
                 .down(EvictionRule.down(s))
-                .snapshots(SnapshotRules.hold(s));
+                .snapshots(SnapshotRules.hold(s, ClusterHibernationRule.waitsFor(s)));
     }
 
     private static UpgradeHold snapshotBeforeUpgrade(PlanContext s, UpgradeSnapshots snapshots, Set<NodeRule> off) {

@@ -70,6 +70,18 @@ class HttpChangesTest extends OneServerTest {
     }
 
     @Test
+    void searchSettingsBecomePersistentInOneRequest() {
+        server.answers(200, DetailAnswers.ACKNOWLEDGED);
+        assertThat(api.keepPartialResultsOff(Set.of("a"), Set.of("a")).asOptional())
+                .isPresent();
+        assertThat(server.sent())
+                .singleElement()
+                .asString()
+                .contains("\"persistent\":{\"a\":\"false\",\"cluster.metadata.shardwright_restart\":\"a\"}")
+                .contains("\"transient\":{\"a\":null,\"cluster.metadata.shardwright_restart\":null}");
+    }
+
+    @Test
     void searchSettingsAndTheirMarkChangeInOneRequest() {
         server.answers(200, DetailAnswers.ACKNOWLEDGED);
         assertThat(api.turnOffPartialResults(Set.of("b", "a"), Set.of("c"), false)

@@ -225,6 +225,11 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     }
 
     @Override
+    public Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes) {
+        return change("keepPartialResultsOff", () -> {});
+    }
+
+    @Override
     public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("setAwareness", () -> {});
     }

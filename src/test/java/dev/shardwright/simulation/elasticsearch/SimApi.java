@@ -351,6 +351,15 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
+    public Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes) {
+        return change("partial results stay off " + settings, () -> {
+            cluster.routing().allocation().search().turnOff(settings, Set.of(), true);
+            cluster.routing().allocation().search().turnOff(Set.of(), transientOnes, false);
+            return true;
+        });
+    }
+
+    @Override
     public Reply<Outcome<Done>> setAwareness(List<String> attributes) {
         return change("awareness " + attributes, () -> {
             cluster.routing().allocation().setTransientAwareness(attributes);

@@ -89,6 +89,9 @@ public interface ElasticsearchApi extends StateApi {
     /** Sets these settings to false, marks exactly these as the operator's, and removes the released ones. */
     Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent);
 
+    /** Sets and marks these settings as persistent ones. The same request removes the transient ones and their mark. */
+    Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes);
+
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
     Reply<Outcome<Done>> excludeFromVoting(String nodeName);
 

@@ -47,6 +47,14 @@ public sealed interface ElasticsearchStep {
         }
     }
 
+    /** Replaces the operator's transient settings for partial search results by persistent ones. */
+    record KeepPartialResultsOff(Set<String> settings, Set<String> transientOnes) implements ElasticsearchStep {
+        @Override
+        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
+            return api.keepPartialResultsOff(settings, transientOnes);
+        }
+    }
+
     /** Excludes a master-eligible node from voting. */
     record ExcludeFromVoting(String node) implements ElasticsearchStep {
         @Override

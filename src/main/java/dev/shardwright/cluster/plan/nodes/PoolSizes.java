@@ -10,8 +10,8 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.PlanContext;
+import dev.shardwright.cluster.plan.rules.ClusterHibernationRule;
 import dev.shardwright.cluster.plan.rules.MasterTemplateHold;
-import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import dev.shardwright.cluster.plan.rules.TakeoverRules;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -95,7 +95,7 @@ public final class PoolSizes {
 
     /** A cluster is hibernated only if it can be adopted again: it has formed, and its UUID is on the claims. */
     public static boolean isHibernating(PlanContext s) {
-        return SnapshotRules.mayHibernate(s) && SnapshotRules.hibernation(s).isEmpty();
+        return ClusterHibernationRule.stopsNodes(s);
     }
 
     /** How many of the last nodes of a pool may be removed. */

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** A node with shards stops only when a search that misses them fails. A value that a user has set wins. */
 public final class PartialResultsRule {
+    /** With this many master nodes, a majority is left while one is away. */
+    private static final int MASTERS_FOR_A_RESTART = 3;
+
     private PartialResultsRule() {}
 
     static Optional<String> partialResultsAllowed(NodeView node, PlanContext s, PlannedChanges chosen) {
@@ -26,30 +29,7 @@ public final class PartialResultsRule {
         return Optional.of(pending(s));
     }
 
-    /** Why the nodes keep running for now. After a hibernation, some nodes answer before the others have started. */
-    static Optional<String> beforeHibernation(PlanContext s) {
-        if (!SnapshotRules.isAboutToHibernate(s)) {
-            return Optional.empty();
-        }
-        // A cluster without a change is polled without its settings.
-        if (s.seen()
-                .elasticsearch()
-                .known()
-                .filter(known ->
-                        known.masterNode().isPresent() && known.details().isEmpty())
-                .isPresent()) {
-            return Optional.of("spec.hibernate is true: the operator reads the cluster settings");
-        }
-        if (s.facts().isEmpty() || !acceptsSettings(s) || toTurnOff(s).isEmpty()) {
-            return Optional.empty();
-        }
-        PartialResults actual = s.details().settings().partialResults();
-        return actual.persistent() && actual.off().containsAll(toTurnOff(s))
-                ? Optional.empty()
-                : Optional.of("spec.hibernate is true: " + pending(s));
-    }
-
-    private static String pending(PlanContext s) {
+    static String pending(PlanContext s) {
         return PendingStep.describe(
                 s, "partial search results are not turned off", "partial search results are being turned off");
     }
@@ -65,8 +45,9 @@ public final class PartialResultsRule {
                 || s.nodes().stream()
                                 .filter(node ->
                                         node.isMasterEligible() && node.member().isPresent())
+                                .limit(MASTERS_FOR_A_RESTART)
                                 .count()
-                        < 3;
+                        < MASTERS_FOR_A_RESTART;
     }
 
     /** A read-only cluster and one with a full heap refuse each setting, and a restart can be their only repair. */

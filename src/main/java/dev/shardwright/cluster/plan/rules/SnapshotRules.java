@@ -1,12 +1,10 @@
 package dev.shardwright.cluster.plan.rules;
 
-import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.api.SnapshotProgressStatus;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.base.kubernetes.Timestamps;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
@@ -14,7 +12,6 @@ import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
 import dev.shardwright.cluster.plan.context.RestartReason;
-import dev.shardwright.cluster.resources.PoolStatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,12 +24,6 @@ import java.util.stream.Stream;
  * in the snapshot.
  */
 public final class SnapshotRules {
-    /**
-     * A cluster without changes is read once a minute, and a snapshot may have started since. This time counts from the end
-     * of a poll, so that a slow cluster can meet it too.
-     */
-    private static final Duration RECENT = Duration.ofSeconds(5);
-
     private SnapshotRules() {}
 
     /**
@@ -51,8 +42,8 @@ public final class SnapshotRules {
             Optional<String> hibernation,
             Optional<Instant> again) {}
 
-    public static Hold hold(PlanContext s) {
-        Optional<String> hibernation = hibernation(s);
+    /** @param hibernation see {@link ClusterHibernationRule#waitsFor} */
+    public static Hold hold(PlanContext s, Optional<String> hibernation) {
         Optional<Instant> next = Optional.empty();
         if (hibernation.isPresent()) {
             next = Optional.of(s.now().plusSeconds(2));
@@ -75,42 +66,9 @@ public final class SnapshotRules {
         return awaited(s).findAny().isPresent();
     }
 
-    /** Why the nodes keep running although spec.hibernate is true. A cluster that does not answer is stopped. */
-    public static Optional<String> hibernation(PlanContext s) {
-        ElasticsearchFacts facts = s.seen().elasticsearch();
-        if (!s.cluster().getSpec().hibernate()
-                || !s.bootstrap().isOver()
-                || isIgnored(s)
-                || facts.pollFailure().isPresent()
-                || s.seen().statefulSets().stream()
-                        .anyMatch(set -> PoolStatefulSet.hibernatedReplicas(set).isPresent())
-                || s.nodes().stream().noneMatch(node -> node.condition().state() == NodeCondition.State.Member)) {
-            return Optional.empty();
-        }
-        boolean isRecent = facts.known()
-                .filter(known -> !s.now().isAfter(known.polledAt().plus(RECENT)))
-                .isPresent();
-        return awaited(s)
-                .findFirst()
-                .map(activity -> "SnapshotRunning: the hibernation " + describe(activity, s))
-                .or(() -> isRecent
-                        ? Optional.empty()
-                        : Optional.of("spec.hibernate is true: the operator checks whether a snapshot runs"))
-                .or(() -> PartialResultsRule.beforeHibernation(s));
-    }
-
-    /** Whether a hibernation is requested, and waits at most for a snapshot or for a setting. */
-    public static boolean mayHibernate(PlanContext s) {
-        return s.cluster().getSpec().hibernate()
-                && s.bootstrap().isOver()
-                && s.problems().stream()
-                        .noneMatch(p -> p.reason() == ConditionReason.DataWouldBeLost
-                                || p.reason() == ConditionReason.NodeSuspended);
-    }
-
-    /** Whether the nodes stop as soon as partial search results are off. */
-    public static boolean isAboutToHibernate(PlanContext s) {
-        return mayHibernate(s) && (isIgnored(s) || awaited(s).findAny().isEmpty());
+    /** The wait for the first snapshot or restore that needs any node; empty if there is none. */
+    static Optional<String> firstAwaited(PlanContext s) {
+        return awaited(s).findFirst().map(activity -> describe(activity, s));
     }
 
     /** The elected master writes the result. With fewer than three master nodes, the stop of any of them can end its term. */
@@ -164,7 +122,7 @@ public final class SnapshotRules {
                 s.seen().elasticsearch().fresh(s.now(), BootstrapView.FRESH).map(facts -> s.now()));
     }
 
-    private static boolean isIgnored(PlanContext s) {
+    static boolean isIgnored(PlanContext s) {
         return s.cluster().getSpec().update().ignoreRules().contains(OverridableRule.SnapshotRunning);
     }
 

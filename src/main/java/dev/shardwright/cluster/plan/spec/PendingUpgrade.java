@@ -75,7 +75,7 @@ public record PendingUpgrade(ElasticVersion from, ElasticVersion to) {
         return from.toString().equals(status.from()) && to.toString().equals(status.to());
     }
 
-    private static boolean hasOwnData(ElasticCluster cluster, Observation seen) {
+    static boolean hasOwnData(ElasticCluster cluster, Observation seen) {
         return (ClusterSpecRule.hasFormed(cluster) || seen.claims().stream().anyMatch(VolumeClaims::isLabelled))
                 && !AwaitedData.isRecovering(cluster)
                 && seen.claims().stream().noneMatch(AwaitedData::isMarked)

@@ -15,9 +15,9 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
+import dev.shardwright.cluster.plan.rules.ClusterHibernationRule;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.PartialResultsRule;
-import dev.shardwright.cluster.plan.rules.SnapshotRules;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,13 +43,13 @@ public final class PartialResultsPlanner {
             return Optional.empty();
         }
         PartialResults actual = s.details().settings().partialResults();
-        // Transient settings would not outlast a hibernation, so they are removed first.
-        boolean wouldBeLost =
-                s.cluster().getSpec().hibernate() && !actual.marked().isEmpty() && !actual.persistent();
-        Set<String> wanted =
-                new HashSet<>(isNeeded(s, plans) && !wouldBeLost ? PartialResultsRule.toTurnOff(s) : Set.of());
+        Set<String> wanted = new HashSet<>(isNeeded(s, plans) ? PartialResultsRule.toTurnOff(s) : Set.of());
+        boolean areTransient = !actual.marked().isEmpty() && !actual.persistent();
         if (!mayTurnOff) {
             wanted.retainAll(actual.off());
+        } else if (areTransient && !wanted.isEmpty() && s.cluster().getSpec().hibernate()) {
+            // Transient settings would not outlast the hibernation.
+            return Optional.of(new ElasticsearchStep.KeepPartialResultsOff(Set.copyOf(wanted), actual.off()));
         }
         if (wanted.equals(actual.off()) && wanted.equals(actual.marked())) {
             return Optional.empty();
@@ -83,7 +83,7 @@ public final class PartialResultsPlanner {
     }
 
     private static boolean isNeeded(PlanContext s, List<NodePlan> plans) {
-        return SnapshotRules.isAboutToHibernate(s)
+        return ClusterHibernationRule.isAboutToBegin(s)
                 || plans.stream().anyMatch(plan -> stops(plan, s))
                 || (hasSettings(s.seen())
                         && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));

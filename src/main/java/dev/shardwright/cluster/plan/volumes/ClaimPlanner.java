@@ -14,6 +14,7 @@ import dev.shardwright.cluster.plan.context.VoteMarks;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.problems.EmptyVolumes;
 import dev.shardwright.cluster.plan.problems.VolumeResize;
+import dev.shardwright.cluster.plan.spec.KeptVolumesUpgradeRule;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -26,12 +27,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Plans the changes of volume claims: the cluster whose data they hold, voting exclusions, and the size. */
+/** Plans the changes of volume claims: the cluster whose data they hold, its version, voting exclusions, and the size. */
 public final class ClaimPlanner {
     private final PlanContext context;
+    private final Optional<ElasticsearchFacts.Known> provenFacts;
+    private final Map<String, ElasticsearchFacts.Node> members = new HashMap<>();
 
     public ClaimPlanner(PlanContext context) {
         this.context = context;
+        this.provenFacts = provenFacts(context);
+        provenFacts.ifPresent(known -> known.nodes().forEach(node -> members.put(node.name(), node)));
     }
 
     /**
@@ -43,16 +48,19 @@ public final class ClaimPlanner {
     public List<KubernetesAction> actions(Map<String, Optional<String>> marks, boolean grow) {
         List<PersistentVolumeClaim> joined = ofMembers();
         Set<String> labelled = toLabel(joined);
-        Set<String> members = joined.stream().map(ClaimPlanner::node).collect(Collectors.toSet());
+        Set<String> joinedNodes = joined.stream().map(ClaimPlanner::node).collect(Collectors.toSet());
         List<KubernetesAction> actions = new ArrayList<>();
         for (PersistentVolumeClaim claim : context.seen().claims()) {
             String node = node(claim);
             Quantity size = size(claim, grow);
             boolean labels = labelled.contains(node);
             boolean empty =
-                    isMasters(claim) && !members.contains(node) && EmptyVolumes.needsMark(claim, context.seen());
+                    isMasters(claim) && !joinedNodes.contains(node) && EmptyVolumes.needsMark(claim, context.seen());
             // Two requests, because the API server may refuse the size.
-            if (labels || marks.containsKey(node) || empty != EmptyVolumes.isMarked(claim)) {
+            if (labels
+                    || marks.containsKey(node)
+                    || newVersion(claim).isPresent()
+                    || empty != EmptyVolumes.isMarked(claim)) {
                 actions.add(new KubernetesAction.UpdateClaim(
                         claim, desired(claim, labels, marks, empty, VolumeClaims.requested(claim))));
             }
@@ -86,6 +94,9 @@ public final class ClaimPlanner {
         Map<String, String> annotations = new HashMap<>();
         Optional<String> mark = marks.containsKey(node) ? marks.get(node) : VoteMarks.of(claim);
         mark.ifPresent(m -> annotations.put(Labels.VOTE_WITHDRAWN, m));
+        newVersion(claim)
+                .or(() -> Labels.annotation(claim, Labels.DATA_VERSION))
+                .ifPresent(version -> annotations.put(Labels.DATA_VERSION, version));
         if (empty) {
             annotations.put(EmptyVolumes.FOUND_EMPTY, "true");
         }
@@ -111,6 +122,15 @@ public final class ClaimPlanner {
                 .build();
     }
 
+    private Optional<String> newVersion(PersistentVolumeClaim claim) {
+        if (provenFacts.isEmpty() || !members.containsKey(node(claim)) || !VolumeClaims.isLabelled(claim)) {
+            return Optional.empty();
+        }
+        ElasticsearchFacts.Node member = members.get(node(claim));
+        return KeptVolumesUpgradeRule.toRecord(claim, member, context.cluster(), context.seen())
+                .filter(version -> isUsedBy(member, claim, provenFacts.get()));
+    }
+
     /** A claim is labelled only when Elasticsearch lists its node as a member of the cluster with this UUID. */
     private Set<String> toLabel(List<PersistentVolumeClaim> ofMembers) {
         boolean mastersSafe =
@@ -123,21 +143,24 @@ public final class ClaimPlanner {
 
     /** The claims without the label, or with the mark that they are empty, whose nodes are in the cluster. */
     private List<PersistentVolumeClaim> ofMembers() {
-        Optional<ElasticsearchFacts.Known> known =
-                context.seen().elasticsearch().fresh(context.now(), BootstrapView.FRESH);
-        Optional<String> uuid = context.bootstrap().uuid();
-        boolean proven = uuid.isPresent()
-                && context.bootstrap().problem().isEmpty()
-                && known.filter(ElasticsearchFacts.Known::uuidCommitted)
-                        .flatMap(ElasticsearchFacts.Known::clusterUuid)
-                        .equals(uuid);
-        if (!proven) {
-            return List.of();
-        }
-        return known.get().nodes().stream()
+        return provenFacts.stream()
+                .flatMap(known -> known.nodes().stream())
                 .flatMap(n -> context.seen().claim(n.name()).stream()
-                        .filter(c -> (!hasCurrentUuid(c) || EmptyVolumes.isMarked(c)) && isUsedBy(n, c, known.get())))
+                        .filter(c ->
+                                (!hasCurrentUuid(c) || EmptyVolumes.isMarked(c)) && isUsedBy(n, c, provenFacts.get())))
                 .toList();
+    }
+
+    /** A recent answer of the cluster with this UUID. */
+    private static Optional<ElasticsearchFacts.Known> provenFacts(PlanContext context) {
+        Optional<String> uuid = context.bootstrap().uuid();
+        if (uuid.isEmpty() || context.bootstrap().problem().isPresent()) {
+            return Optional.empty();
+        }
+        return context.seen()
+                .elasticsearch()
+                .fresh(context.now(), BootstrapView.FRESH)
+                .filter(known -> known.uuidCommitted() && known.clusterUuid().equals(uuid));
     }
 
     private boolean hasCurrentUuid(PersistentVolumeClaim claim) {

@@ -151,12 +151,15 @@ public record RecoveryRule(
                         .flatMap(empty -> rule.stopWithoutBackup(empty, volumes.get()))
                 : repository()
                         .filter(repository -> !repository.getSpec().readOnly())
-                        .flatMap(repository -> stop(step, repository, volumes));
+                        .flatMap(repository -> stop(rule, step, repository, volumes));
         return stop.map(why -> waiting(why, true)).orElse(step);
     }
 
-    private Optional<String> stop(Step step, SnapshotRepository repository, Supplier<List<PersistentVolume>> volumes) {
-        ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
+    private Optional<String> stop(
+            ReleasedVolumeRule rule,
+            Step step,
+            SnapshotRepository repository,
+            Supplier<List<PersistentVolume>> volumes) {
         return currentChoice(repository).flatMap(choice -> {
             if (step.create().isPresent() && from().snapshot() == null) {
                 return rule.stop(choice, volumes.get());

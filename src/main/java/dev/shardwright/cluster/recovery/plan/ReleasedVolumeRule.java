@@ -13,17 +13,31 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Stops a recovery while a retained volume of the lost cluster can have newer data than the backup. It has no side effects. */
-public record ReleasedVolumeRule(ElasticCluster cluster) {
+public final class ReleasedVolumeRule {
     private static final int SHOWN = 3;
 
     /** A volume is Available once a user has freed it for a claim of its earlier name. */
     private static final List<String> UNBOUND = List.of("Released", "Available");
+
+    private final ElasticCluster cluster;
+
+    /** The claims that pod templates name, as they do for a directory with backups. */
+    private final Set<String> sharedClaims;
+
+    public ReleasedVolumeRule(ElasticCluster cluster) {
+        this.cluster = cluster;
+        this.sharedClaims = new HashSet<>(Json.tree(cluster.getSpec()).findValuesAsText("claimName"));
+    }
 
     /** Whether the nodes of this cluster have used the volume, and it has outlasted its claim. */
     public boolean isLeftOver(PersistentVolume volume) {
@@ -38,11 +52,8 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                 && (pool(volume).isPresent() || isShared(volume));
     }
 
-    /** Whether a pod template names the claim, as it does for a directory with backups. */
     private boolean isShared(PersistentVolume volume) {
-        return Json.tree(cluster.getSpec())
-                .findValuesAsText("claimName")
-                .contains(volume.getSpec().getClaimRef().getName());
+        return sharedClaims.contains(volume.getSpec().getClaimRef().getName());
     }
 
     /**
@@ -76,14 +87,16 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                         ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
                         : "")
                 + ". To restore the snapshot, and do without the later writes: "
-                + decide("\"snapshot\":\"" + backup.snapshot() + "\"", "that field"));
+                + decide(Map.of("snapshot", backup.snapshot()), "that field"));
     }
 
     /** Why the cluster does not start empty, and the ways out; empty if it may. */
     Optional<String> stopWithoutBackup(SnapshotRepository repository, List<PersistentVolume> volumes) {
         String name = repository.getMetadata().getName();
-        String startEmpty = decide(
-                "\"repositoryRef\":{\"name\":\"" + name + "\"},\"ifNone\":\"" + IfNone.StartEmpty + "\"", "ifNone");
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("repositoryRef", Map.of("name", name));
+        fields.put("ifNone", IfNone.StartEmpty);
+        String startEmpty = decide(fields, "ifNone");
         List<PersistentVolume> ofNodes = leftOver(volumes, false);
         if (!ofNodes.isEmpty()) {
             return Optional.of("SnapshotRepository " + name
@@ -129,8 +142,8 @@ public record ReleasedVolumeRule(ElasticCluster cluster) {
                         : ". Each needs its pool, and spec.nodePools lacks " + ShortList.of(otherPools, SHOWN));
     }
 
-    private String decide(String fields, String decisive) {
-        return ClusterCommands.patch(cluster, "esc", "{\"restoreFrom\":{" + fields + "}}") + ". Remove " + decisive
+    private String decide(Map<String, Object> fields, String decisive) {
+        return ClusterCommands.patch(cluster, "esc", Json.text(Map.of("restoreFrom", fields))) + ". Remove " + decisive
                 + " when the cluster is ready, or it also decides after the next loss";
     }
 

@@ -183,6 +183,29 @@ class PartialResultsPlannerTest {
     }
 
     @Test
+    void aHibernationDuringARestartNeverAllowsPartialResults() {
+        ElasticsearchStep keep = new ElasticsearchStep.KeepPartialResultsOff(Set.of(SEARCH), Set.of(SEARCH));
+        Scene away = turnedOff().away(NODE).with("hibernate: true");
+        assertThat(away.steps()).containsExactly(keep);
+        assertThat(away.plan().pools()).allMatch(pool -> pool.replicas() > 0);
+        assertThat(turnedOff().with("hibernate: true").steps()).containsExactly(keep);
+
+        assertThat(turnedOff()
+                        .away(NODE)
+                        .with("hibernate: true")
+                        .answers(a -> a.snapshotOn("es-data-0"))
+                        .steps())
+                .as("a snapshot holds the hibernation, and a node is away")
+                .containsExactly(keep);
+        assertThat(turnedOff()
+                        .with("hibernate: true")
+                        .answers(a -> a.snapshotOn(NODE))
+                        .steps())
+                .as("a snapshot holds the hibernation, and all nodes are back")
+                .containsExactly(ON);
+    }
+
+    @Test
     void aHibernationWaitsForPersistentOnes() {
         Scene before = usual().with("hibernate: true");
         assertThat(before.steps()).containsExactly(new TurnOffPartialResults(Set.of(SEARCH), Set.of(), true));
@@ -203,9 +226,6 @@ class PartialResultsPlannerTest {
                         .pools())
                 .as("the settings have not been read")
                 .allMatch(pool -> pool.replicas() > 0);
-        assertThat(turnedOff().with("hibernate: true").steps())
-                .as("transient ones would be lost")
-                .containsExactly(ON);
     }
 
     @Test
