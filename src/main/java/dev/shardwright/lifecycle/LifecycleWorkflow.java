@@ -274,12 +274,12 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
                 case Close -> {
                     run.write(
                             report().starting(plan, started(step, step.action().name())));
-                    cluster.require(api -> api.close(step.index().name()));
+                    new ClosedIndices(cluster).close(step.index());
                 }
                 case Open -> {
                     run.write(
                             report().starting(plan, started(step, step.action().name())));
-                    cluster.require(api -> api.open(step.index().name()));
+                    new ClosedIndices(cluster).open(step.index());
                 }
                 case Delete -> delete(step, plan, parsed);
             }

@@ -593,7 +593,7 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         index.settings.keySet().removeIf(key -> restore.leftOut().stream()
                 .anyMatch(pattern -> Wildcards.match(pattern, key)));
         index.settings.putAll(restore.settings());
-        index.hidden = "true".equals(restore.settings().get("index.hidden"));
+        index.hidden = "true".equals(index.settings.get("index.hidden"));
         index.lacking = false;
         if (!restore.aliases()) {
             index.aliases.clear();

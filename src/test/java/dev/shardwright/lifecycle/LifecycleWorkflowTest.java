@@ -145,12 +145,14 @@ class LifecycleWorkflowTest {
         world.takeSnapshot();
         world.runFor(HOUR);
         assertThat(old.open).isTrue();
+        assertThat(old.hidden).as("patterns do not find it").isTrue();
         assertThat(world.kept(old.name)).startsWith("AwaitsSnapshot: its documents were not counted");
 
         world.takeSnapshot();
         world.runFor(HOUR);
         assertThat(world.cluster.changes)
-                .containsExactly("opens " + old.name, "blocks " + old.name, "deletes index " + old.name);
+                .containsExactly(
+                        "sets " + old.name, "opens " + old.name, "blocks " + old.name, "deletes index " + old.name);
     }
 
     @Test

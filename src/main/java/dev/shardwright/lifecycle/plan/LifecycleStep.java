@@ -16,7 +16,7 @@ public record LifecycleStep(
     /** The changes, the most important one first. */
     public enum Action {
         Delete,
-        /** A closed index is opened, so that the next snapshot can count its documents before it is deleted. */
+        /** A closed index is hidden and opened, so that the next snapshot can count its documents before it is deleted. */
         Open,
         Close,
         Optimize

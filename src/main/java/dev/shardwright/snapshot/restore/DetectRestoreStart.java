@@ -4,6 +4,7 @@ import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
@@ -119,6 +120,14 @@ record DetectRestoreStart(
             // The snapshot was taken while another Restore had blocked the index to replace it.
             settings.put(Replacement.BLOCKED_BY, null);
             settings.put(Replacement.WRITE_BLOCK, null);
+        }
+        if (index.settings().containsKey(IndexDetails.REOPENED)) {
+            // The snapshot was taken while an IndexLifecycle had hidden the index. The operator's own copies stay
+            // hidden.
+            settings.put(IndexDetails.REOPENED, null);
+            if (!index.settings().containsKey(NewRestore.COPY_OF)) {
+                settings.put(Replacement.HIDDEN, null);
+            }
         }
         return settings;
     }

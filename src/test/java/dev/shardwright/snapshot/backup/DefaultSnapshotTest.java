@@ -6,11 +6,13 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -57,6 +59,17 @@ class DefaultSnapshotTest {
         FakeSnapshot taken = take(new SnapshotWorld(cluster, 1, "indices: " + indices));
         assertThat(taken.indices).containsOnlyKeys("test-results", ".items-1", "team", ".ds-.alerts-000001");
         assertThat(taken.metadata.get(HIDDEN)).isEqualTo(recorded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "[test-*]"})
+    void anIndexThatALifecycleHasReopenedIsSavedLikeAVisibleOne(String indices) {
+        FakeIndex old = add("test-old");
+        old.hidden = true;
+        old.settings.put(IndexDetails.REOPENED, "true");
+        FakeSnapshot taken = take(new SnapshotWorld(cluster, 1, "indices: " + indices));
+        assertThat(taken.indices).containsKey("test-old");
+        assertThat(HiddenData.in(taken.metadata).has("test-old")).isFalse();
     }
 
     @ParameterizedTest

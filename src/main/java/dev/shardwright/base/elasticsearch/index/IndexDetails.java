@@ -40,6 +40,17 @@ public record IndexDetails(
             "index.routing_path",
             "index.dimensions");
 
+    /**
+     * Marks a closed index that an IndexLifecycle has hidden before it opened it. No node has this attribute, so the filter
+     * has no effect.
+     */
+    public static final String REOPENED = "index.routing.allocation.exclude.shardwright_reopened";
+
+    /** Whether it is hidden, and not only because it was {@linkplain #REOPENED reopened}. */
+    public boolean hiddenByOwner() {
+        return hidden && !settings.containsKey(REOPENED);
+    }
+
     /** When it was created, if its settings say so. A restored index has the time of its original. */
     public Optional<Instant> created() {
         String millis = settings.getOrDefault("index.creation_date", "");

@@ -60,7 +60,7 @@ public record Selection(
                                     .map(i -> new Candidate(
                                             i.name(),
                                             i.aliases(),
-                                            i.hidden(),
+                                            i.hiddenByOwner(),
                                             i.system().orElse(false))),
                             list.unreadable().stream()
                                     .map(i -> new Candidate(i.name(), i.aliases(), false, i.system())))

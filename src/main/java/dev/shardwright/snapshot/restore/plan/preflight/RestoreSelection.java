@@ -66,7 +66,7 @@ public final class RestoreSelection {
         this.members = new StreamMembers(snapshot, counts);
         this.hidden = HiddenData.in(snapshot.metadata());
         this.successors = SnapshotNotes.successors(snapshot, this::isMounted);
-        facts.indices().forEach(index -> existing.put(index.name(), index.hidden()));
+        facts.indices().forEach(index -> existing.put(index.name(), index.hiddenByOwner()));
         facts.unreadable().forEach(index -> existing.put(index.name(), true));
         facts.streams().forEach(stream -> existing.put(stream.name(), stream.hidden()));
         List<String> indices = snapshot.indices().stream()

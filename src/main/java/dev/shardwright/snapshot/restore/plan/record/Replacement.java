@@ -56,7 +56,7 @@ public record Replacement(String id, Map<String, Existing> indices, Boolean conc
             return new Existing(
                     index.name(),
                     index.uuid(),
-                    index.hidden(),
+                    index.hiddenByOwner(),
                     DatedSeries.of(OriginalIndex.of(index, aliases)).orElse(null));
         }
     }
