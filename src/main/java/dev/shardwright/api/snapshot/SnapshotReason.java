@@ -528,8 +528,8 @@ public enum SnapshotReason implements Reason {
             row(
                     Snapshot,
                     "Unknown",
-                    "nodes are being restarted or removed",
-                    "wait: the snapshot starts after 15 minutes at the latest"),
+                    "nodes are being restarted or removed, or a Restore is replacing an index",
+                    "wait: the snapshot starts after 15 minutes at the latest, or after an hour for a Restore"),
             row(
                     Migration,
                     "Unknown",

@@ -74,7 +74,7 @@ record SnapshotPreparation(WorkflowRun<Snapshot, SnapshotStatus> run, TargetClus
 
     private Selection select() {
         SnapshotSpec spec = run.resource().getSpec();
-        Selection selection = new SnapshotSelection(run.resource(), cluster).read();
+        Selection selection = new SnapshotSelection(run.resource(), cluster).read(run.now());
         if (isNothing(selection, spec)) {
             throw new FailedException(
                     SnapshotReason.NothingToTake,

@@ -1,15 +1,20 @@
 package dev.shardwright.snapshot.backup;
 
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.backup.plan.ReplacementWaitRule;
 import dev.shardwright.snapshot.verification.MemberNames;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Asks a cluster what the spec.indices of a Snapshot select. */
@@ -18,10 +23,21 @@ record SnapshotSelection(Snapshot snapshot, TargetCluster cluster) {
      * What the patterns select now. The Snapshot of a Migration gets no hidden data in addition, because it must have
      * exactly the indices that the Migration blocks and compares.
      */
-    Selection read() {
+    Selection read(Instant now) {
         return isOfMigration()
-                ? cluster.require(api -> Selection.on(api, TestCopies.excludedFrom(indices()), Selection::followingIlm))
-                : cluster.require(api -> Selection.on(api, new Expressions(indices()), Selection::forBackup));
+                ? read(TestCopies.excludedFrom(indices()), Selection::followingIlm, now)
+                : read(new Expressions(indices()), Selection::forBackup, now);
+    }
+
+    /** The list that is checked is the one from which the indices are selected. */
+    private Selection read(Expressions expressions, Selection.Rule<Selection> rule, Instant now) {
+        return cluster.require(api -> Selection.on(api, expressions, (wanted, list, streams, features) -> {
+            Optional<String> obstacle = ReplacementWaitRule.obstacle(snapshot, list.readable(), now);
+            if (obstacle.isPresent()) {
+                throw new WaitingException(SnapshotReason.ClusterChanging, obstacle.get());
+            }
+            return rule.apply(wanted, list, streams, features);
+        }));
     }
 
     /** Which indices and data streams are selected only because this is a backup of the whole cluster. */

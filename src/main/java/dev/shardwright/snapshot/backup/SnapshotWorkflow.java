@@ -29,6 +29,7 @@ import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.RecordedSizes;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.snapshot.backup.plan.ReplacementWaitRule;
 import dev.shardwright.snapshot.backup.plan.SnapshotStatusFactory;
 import dev.shardwright.snapshot.repository.plan.Registration;
 import dev.shardwright.snapshot.steps.KeptRuns;
@@ -140,6 +141,11 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         HiddenData hidden = new SnapshotSelection(run.resource(), cluster).hidden();
         String repository = repository();
         NewSnapshot wanted = what(counts, hidden);
+        Optional<String> replacing = ReplacementWaitRule.obstacle(
+                run.resource(), cluster.require(DataApi::listIndices).readable(), run.now());
+        if (replacing.isPresent()) {
+            throw startOver(SnapshotReason.ClusterChanging, replacing.get());
+        }
         Outcome<Done> outcome = cluster.ask(api -> api.startSnapshot(repository, status().snapshot(), wanted));
         if (outcome instanceof Outcome.Refused<Done>(var why)) {
             if (why.type().equals("index_not_found_exception")) {

@@ -3,12 +3,15 @@ package dev.shardwright.snapshot.restore;
 import static dev.shardwright.snapshot.restore.ReplaceWorld.REPLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.snapshot.backup.plan.ReplacementWaitRule;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,6 +206,55 @@ class ReplaceTest {
         late.stopAfter(600);
         assertThat(late.delete()).isTrue();
         late.assertUnchanged("deleted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBackupOfAnIndexThatALifecycleHadReopenedIsRestoredAsAVisibleOne(boolean replaces) {
+        ReplaceWorld later = replaces ? new ReplaceWorld(ReplaceWorld.REPLACE) : new ReplaceWorld();
+        if (!replaces) {
+            later.cluster.indices.clear();
+        }
+        later.cluster
+                .stored
+                .get("a")
+                .settings
+                .putAll(Map.of(Replacement.HIDDEN, "true", IndexDetails.REOPENED, "true"));
+
+        assertThat(later.restoreUnchecked()).isTrue();
+
+        assertThat(later.succeeded().getReason()).isEqualTo("Verified");
+        assertThat(later.cluster.indices.get("a").hidden).isFalse();
+        assertThat(later.cluster.indices.get("a").settings).doesNotContainKey(IndexDetails.REOPENED);
+    }
+
+    @Test
+    void noSnapshotMayStartWhileAnIndexIsMissingOrHidden() {
+        ReplaceWorld replacing = new ReplaceWorld(ReplaceWorld.REPLACE);
+        Snapshot snapshot = new Snapshot();
+        snapshot.getMetadata().setCreationTimestamp(Instant.EPOCH.toString());
+        BooleanSupplier waits = () -> ReplacementWaitRule.obstacle(
+                        snapshot,
+                        replacing.cluster.indices.values().stream()
+                                .map(FakeIndex::details)
+                                .toList(),
+                        Instant.EPOCH)
+                .isPresent();
+        List<Boolean> whileAway = new ArrayList<>();
+        replacing.beforeEachRequest(() -> {
+            FakeIndex index = replacing.cluster.indices.get("b");
+            if (index == null || index.hidden) {
+                whileAway.add(waits.getAsBoolean());
+            }
+        });
+        replacing.onceBefore(
+                "reserveNames",
+                () -> assertThat(waits.getAsBoolean()).as("during the download").isFalse());
+
+        assertThat(replacing.restoreUnchecked()).isTrue();
+
+        assertThat(whileAway).containsOnly(true);
+        assertThat(waits.getAsBoolean()).as("afterwards").isFalse();
     }
 
     @Test
