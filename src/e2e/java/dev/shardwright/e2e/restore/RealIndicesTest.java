@@ -96,7 +96,7 @@ class RealIndicesTest {
         api.send("DELETE", "/app-000001", null);
         resources.apply(
                 "Restore", "app-unknown", "repositoryRef: {name: backups}\nverification: None\nsnapshot: " + name);
-        assertThat(awaitResult("app-unknown", "True", "NotVerified")).contains("app of app-000001");
+        assertThat(awaitResult("app-unknown", "True", "NotVerified")).contains("PUT /app-000001/_alias/<alias>");
         assertThat(api.get("/app-*/_alias/app").fieldNames()).toIterable().containsExactly("app-000002");
     }
 
@@ -119,12 +119,11 @@ class RealIndicesTest {
 
         api.send("POST", "/items/_doc?refresh=true", "{}");
         assertThat(api.count("items")).isEqualTo(6);
-        assertThat(api.count("first-items")).isEqualTo(1);
+        assertThat(api.get("/items-1/_alias").at("/items-1/aliases")).isEmpty();
         assertThat(api.get("/items-1/_settings").findValuesAsText("read_only")).containsExactly("true");
         api.send("PUT", "/items-1/_settings", "{\"index.blocks.read_only\": null}");
-        api.send("POST", "/_aliases", result.replaceAll("(?s).* /_aliases '(.*?)' -n .*", "$1"));
-        api.send("POST", "/items/_doc?refresh=true", "{}");
-        assertThat(api.count("items")).isEqualTo(12);
+        api.send("PUT", result.replaceAll("(?s).* PUT (\\S+)<alias>.*", "$1first-items"), null);
+        assertThat(api.count("first-items")).isEqualTo(5);
     }
 
     @Test

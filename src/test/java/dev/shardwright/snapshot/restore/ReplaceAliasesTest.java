@@ -37,10 +37,9 @@ class ReplaceAliasesTest {
         return world.cluster.indices.get("b").aliases;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void thoseThatNoIndexHasComeBackWithTheSwap(boolean isKnown) {
-        inSnapshot(Map.of("reads", false, "writes", true), isKnown);
+    @Test
+    void thoseThatNoIndexHasComeBackWithTheSwap() {
+        inSnapshot(Map.of("reads", false, "writes", true), true);
         List<FakeIndex> early = new ArrayList<>();
         world.operator.before("reserveNames", () -> early.addAll(world.searchedBy("reads")));
 
@@ -57,10 +56,14 @@ class ReplaceAliasesTest {
         inSnapshot(Map.of("moved", false, "present", false, "free", false), isKnown);
         world.cluster.add(new FakeIndex("c", "c1", 1, Map.of())).aliases.put("moved", false);
         world.b.aliases.put("present", true);
+        List<Integer> found = new ArrayList<>();
+        world.beforeEachRequest(() -> found.add(world.searchedBy("moved").size()));
 
-        replace();
+        assertThat(replace())
+                .contains("no alias of the snapshot comes back", isKnown ? "free" : "no Snapshot resource");
 
-        assertThat(aliases()).isEqualTo(Map.of("present", true, "free", false));
+        assertThat(aliases()).isEqualTo(Map.of("present", true));
+        assertThat(found).containsOnly(1);
     }
 
     @Test
@@ -93,7 +96,8 @@ class ReplaceAliasesTest {
     void anotherWriteIndexPreventsAllAndTheResultSaysSo(boolean isKnown) {
         inSnapshot(Map.of("shop", true, "free", false), isKnown);
 
-        assertThat(replace()).contains("Elasticsearch restores all aliases or none", "shop");
+        assertThat(replace())
+                .contains("Elasticsearch restores all aliases or none", isKnown ? "shop" : "no Snapshot resource");
 
         assertThat(aliases()).isEmpty();
         world.assertReplaced("without aliases");
@@ -125,7 +129,7 @@ class ReplaceAliasesTest {
         boolean wasKilled = true;
         for (int request = 0; wasKilled; request++) {
             world = new ReplaceWorld(REPLACE, "indices: [b]");
-            inSnapshot(Map.of("free", true, "shop", false), false);
+            inSnapshot(Map.of("free", true), true);
             int[] left = {request};
             world.operator.outcomes = receiver -> left[0]-- == 0 ? RequestOutcome.KilledAfter : RequestOutcome.Answered;
 

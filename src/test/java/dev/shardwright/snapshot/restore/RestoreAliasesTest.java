@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -80,18 +81,41 @@ class RestoreAliasesTest {
         return world.cluster.indices.get(index).aliases;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anAliasThatHasMovedIsLeftOutAndAnUnusedOneIsRestored(boolean hasResource) {
+    @Test
+    void anAliasThatHasMovedIsLeftOutAndAnUnusedOneIsNamed() {
         isMarked = false;
         restoring(Map.of("items", false, "archive", false));
         existing("items-2", Map.of("items", false));
 
-        assertThat(restore(hasResource))
-                .contains("items of items-1", "kubectl shardwright es es POST /_aliases '{\"actions\":[")
+        assertThat(restore(true))
+                .contains(
+                        "archive of items-1",
+                        "items of items-1",
+                        "kubectl shardwright es es POST /_aliases '{\"actions\":[")
                 .contains("{\"add\":{\"index\":\"items-2\",\"alias\":\"items\",\"is_write_index\":true}}," + ADD_OLD);
-        assertThat(aliasesOf("items-1")).containsOnlyKeys("archive");
-        assertThat(aliasesOf("items-2")).containsOnlyKeys("items");
+        assertThat(aliasesOf("items-1")).isEmpty();
+        assertThat(world.cluster.changes).noneMatch(change -> change.contains("alias"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void withoutCountsTheIndexIsNeverInAnAliasThatIsInUse(boolean wasWriter, boolean hasWriter) {
+        isMarked = hasWriter;
+        restoring(Map.of("items", wasWriter, "archive", false));
+        existing("items-2", Map.of("items", hasWriter));
+
+        assertThat(restore(false)).contains("No alias of the snapshot is restored", "PUT /items-1/_alias/<alias>");
+        assertThat(aliasesOf("items-1")).isEmpty();
+        assertThat(world.cluster.changes).noneMatch(change -> change.contains("alias"));
+    }
+
+    @Test
+    void theAliasesOfKibanaKeepNoneOut() {
+        restoring(Map.of("items", true));
+        existing(".kibana_1", Map.of(".kibana", false));
+
+        assertThat(restore(false)).doesNotContain("lias");
+        assertThat(aliasesOf("items-1")).containsOnlyKeys("items");
     }
 
     @Test
@@ -104,24 +128,22 @@ class RestoreAliasesTest {
         assertThat(world.cluster.changes).noneMatch(change -> change.contains("alias"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anEarlierWriteIndexComesBackBesideItsSuccessor(boolean hasResource) {
+    @Test
+    void anEarlierWriteIndexComesBackBesideItsSuccessor() {
         restoring(Map.of("items", true));
         existing("items-2", Map.of("items", true));
 
-        assertThat(restore(hasResource)).contains(ADD_OLD);
+        assertThat(restore(true)).contains(ADD_OLD);
         assertThat(aliasesOf("items-1")).isEmpty();
         assertThat(aliasesOf("items-2")).containsEntry("items", true);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aDeletedIndexGetsAllItsAliasesBack(boolean hasResource) {
+    @Test
+    void aDeletedIndexGetsAllItsAliasesBack() {
         restoring(Map.of("items", true, "shop", false));
         existing("users-1", Map.of("users", true));
 
-        assertThat(restore(hasResource)).doesNotContain("lias");
+        assertThat(restore(true)).doesNotContain("lias");
         assertThat(aliasesOf("items-1")).isEqualTo(Map.of("items", true, "shop", false));
     }
 
@@ -208,11 +230,12 @@ class RestoreAliasesTest {
         assertThat(aliasesOf("items-1")).containsOnlyKeys("items");
     }
 
+    /** No other alias that is in use can get an index whose aliases are not known. */
     @Test
-    void aReadOnlyIndexLeavesTheAliasAndKeepsItsBlock() {
-        restoring(Map.of("items", false));
+    void aReadOnlyIndexLeavesAnAliasWithADotAndKeepsItsBlock() {
+        restoring(Map.of(".items", false));
         world.cluster.stored.get("items-1").settings.put(RestoredIndices.READ_ONLY, "true");
-        existing("items-2", Map.of("items", true));
+        existing("items-2", Map.of(".items", true));
 
         restore(false);
 
@@ -224,14 +247,14 @@ class RestoreAliasesTest {
     @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
     void noFaultLeavesTheIndexInTheAlias(RequestOutcome outcome) {
         for (int request = 0; request < 60; request++) {
-            restoring(Map.of("items", false));
-            existing("items-2", Map.of("items", true));
+            restoring(Map.of(".items", false));
+            existing("items-2", Map.of(".items", true));
             AtomicInteger left = new AtomicInteger(request);
             world.operator.outcomes = receiver -> left.getAndDecrement() == 0 ? outcome : RequestOutcome.Answered;
 
             world.restore();
 
-            assertThat(restore(false)).as("request %d", request).containsOnlyOnce("items of items-1");
+            assertThat(restore(false)).as("request %d", request).containsOnlyOnce(".items of items-1");
             assertThat(aliasesOf("items-1")).isEmpty();
         }
     }

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore.plan.preflight;
 
 import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
@@ -78,8 +79,13 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
         unknown.addAll(streams);
         return plan.requested() || unknown.isEmpty()
                 ? Optional.empty()
-                : Optional.of("No alias of the snapshot is restored, so that the present ones stay. Add those of "
-                        + ShortList.of(unknown, 5) + " yourself");
+                : Optional.of(
+                        "No alias of the snapshot is restored, so that the present ones stay. Add those of "
+                                + ShortList.of(unknown, 5) + " yourself, with their filters: PUT /"
+                                + (unknown.size() == 1
+                                        ? UrlText.of(unknown.iterator().next())
+                                        : "<index>")
+                                + "/_alias/<alias>. A Restore with spec.includeAliases: true restores all, also those that are in use");
     }
 
     /** What a dry run says about a plan. */
@@ -88,10 +94,7 @@ record AliasConflicts(RestoreFacts facts, Map<String, String> targets, Map<Strin
             return Optional.of("these aliases are left out, and the result has the command that adds them: "
                     + ShortList.of(plan.leftOut().keySet()));
         }
-        return plan.requested() && origins.size() < targets.size()
-                ? Optional.of(
-                        "the aliases in the snapshot are not known: the restored indices are taken out of those that are in use")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.stream.Collectors;
 /**
  * Decides about the aliases of a Restore whose spec says nothing about them. A restored index joins an alias that is in
  * use only if each index of that alias had it in the snapshot too, and its write index stays. Any other index may be a
- * newer version of the same documents. An overwritten index keeps the aliases that it has.
+ * newer version of the same documents. An overwritten index keeps the aliases that it has. Elasticsearch
+ * restores all aliases or none, with the index. So it restores none unless each one is known to be harmless.
  */
 final class AliasInUseRule {
     private final RestoreTargets chosen;
@@ -56,35 +58,29 @@ final class AliasInUseRule {
 
     private AliasPlan plan(boolean risksFilters) {
         Map<String, List<String>> joining = new TreeMap<>();
-        Map<String, List<String>> harmful = new TreeMap<>();
         Map<String, List<String>> gained = new TreeMap<>();
-        boolean takesWrites = false;
-        boolean gainsOthers = !chosen.streams().isEmpty();
+        boolean harms = false;
+        boolean risksUnknown = false;
         for (String index : chosen.targets().keySet()) {
-            gainsOthers |= stored(index).isEmpty();
+            risksUnknown |= stored(index).isEmpty()
+                    && MemberNames.stream(index, chosen.streams()).isEmpty()
+                    && inUse.keySet().stream().anyMatch(alias -> AliasPlan.mayHaveHad(index, alias));
             for (Map.Entry<String, Boolean> alias :
                     stored(index).orElse(Map.of()).entrySet()) {
                 String name = alias.getKey();
-                boolean hasIt = present.getOrDefault(index, Map.of()).containsKey(name);
-                if (!hasIt) {
+                if (!present.getOrDefault(index, Map.of()).containsKey(name)) {
                     add(gained, name, index);
                 }
-                if (!hasIt && !mayJoin(name, alias.getValue())) {
-                    add(harmful, name, index);
-                    takesWrites |= alias.getValue();
-                    continue;
-                }
-                gainsOthers |= !hasIt;
+                harms |= !mayJoin(name, alias.getValue());
                 if (inUse.containsKey(name)) {
                     add(joining, name, index);
                 }
             }
         }
-        // An overwritten index would get the filters of the snapshot. A write index takes the writes at once, or
-        // Elasticsearch refuses the whole restore for it.
-        return (gainsOthers || harmful.isEmpty()) && present.isEmpty() && !takesWrites && !risksFilters
-                ? new AliasPlan(true, joining, harmful)
-                : new AliasPlan(false, Map.of(), gained);
+        // An overwritten index would get the filters of the snapshot.
+        return harms || risksUnknown || risksFilters || !present.isEmpty()
+                ? new AliasPlan(false, Map.of(), gained)
+                : new AliasPlan(true, joining, Map.of());
     }
 
     private boolean mayJoin(String alias, boolean asWriter) {

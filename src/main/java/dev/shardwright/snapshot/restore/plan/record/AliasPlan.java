@@ -10,7 +10,8 @@ import java.util.TreeMap;
 
 /**
  * What a Restore without spec.includeAliases does in a cluster that has aliases. Elasticsearch restores all aliases or
- * none. So if it restores them, the indices are at once taken out of each alias in use that they may not join.
+ * none. It restores them only if none is known or suspected to harm. If another client has begun to use one since that
+ * check, the indices are at once taken out of it.
  *
  * @param requested whether Elasticsearch restores the aliases
  * @param joining the restored indices that may join an alias in use, by alias
@@ -21,6 +22,14 @@ public record AliasPlan(boolean requested, Map<String, List<String>> joining, Ma
     public AliasPlan {
         joining = Collections.unmodifiableMap(new TreeMap<>(Copies.of(joining)));
         leftOut = Collections.unmodifiableMap(new TreeMap<>(Copies.of(leftOut)));
+    }
+
+    /**
+     * Whether an index whose aliases are not known may have had this one. Each cluster has aliases of the server and of
+     * Kibana. They begin with a dot, as their indices do.
+     */
+    public static boolean mayHaveHad(String index, String alias) {
+        return index.startsWith(".") || !alias.startsWith(".");
     }
 
     public boolean mayJoin(String index, String alias) {

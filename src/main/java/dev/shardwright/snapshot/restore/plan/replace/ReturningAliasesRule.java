@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.restore.plan.replace;
 
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides which aliases of the snapshot a replaced index gets back: those that no index has now. It has no side effects.
+ * Decides which aliases of the snapshot a replaced index gets back: those that no index has now. Elasticsearch
+ * restores all or none, so none comes back if the temporary index could join one that is in use. It has no side effects.
  *
  * @param inUse the aliases of the cluster
  * @param taken the names of its indices and data streams
@@ -32,11 +34,11 @@ public record ReturningAliasesRule(List<AliasInfo> inUse, Set<String> taken) {
         List<String> causes = new ArrayList<>();
         stored.forEach((index, aliases) -> {
             known.put(index, aliases.orElse(Map.of()).keySet());
-            aliases.orElse(Map.of()).forEach((alias, writes) -> {
+            aliases.orElse(Map.of()).keySet().forEach(alias -> {
                 if (taken.contains(alias)) {
                     causes.add("an index or a data stream has the name " + alias);
-                } else if (writes && hasMarkedWriter(alias)) {
-                    causes.add(alias + " has a write index now");
+                } else if (isInUse(alias)) {
+                    causes.add(alias + " is in use");
                 }
             });
         });
@@ -45,12 +47,21 @@ public record ReturningAliasesRule(List<AliasInfo> inUse, Set<String> taken) {
                 .filter(alias -> !isInUse(alias))
                 .distinct()
                 .toList();
-        if (causes.isEmpty() && (!missing.isEmpty() || stored.containsValue(Optional.empty()))) {
+        List<String> unknown = stored.keySet().stream()
+                .filter(index -> stored.get(index).isEmpty())
+                .filter(index -> inUse.stream().anyMatch(one -> AliasPlan.mayHaveHad(index, one.alias())))
+                .toList();
+        if (causes.isEmpty() && unknown.isEmpty() && (!missing.isEmpty() || stored.containsValue(Optional.empty()))) {
             return new Plan(true, List.of());
         }
         List<String> warnings = new ArrayList<>(ofThoseInUse(known).stream().toList());
+        String cause = causes.isEmpty() ? "no Snapshot resource shows whether one is in use" : causes.getFirst();
+        if (!unknown.isEmpty()) {
+            warnings.add(none(cause) + ". The present aliases stay. Add others of " + ShortList.of(unknown, 5)
+                    + " yourself");
+        }
         if (!missing.isEmpty()) {
-            warnings.add(none(causes.getFirst()) + ". Add these yourself, with their filters and write indices: "
+            warnings.add(none(cause) + ". Add these yourself, with their filters and write indices: "
                     + ShortList.of(missing, 5));
         }
         return new Plan(false, warnings);
@@ -97,10 +108,5 @@ public record ReturningAliasesRule(List<AliasInfo> inUse, Set<String> taken) {
     private boolean isOf(String index, String alias) {
         return inUse.stream()
                 .anyMatch(one -> one.alias().equals(alias) && one.index().equals(index));
-    }
-
-    private boolean hasMarkedWriter(String alias) {
-        return inUse.stream()
-                .anyMatch(one -> one.alias().equals(alias) && one.writeIndex().orElse(false));
     }
 }
