@@ -199,10 +199,11 @@ spec:
                   description: "true: all aliases of the indices are restored, also\
                     \ those that other indices have now. false: new indices have no\
                     \ aliases, and overwritten ones keep theirs. Default: false with\
-                    \ rename. Otherwise overwritten indices keep their aliases, and\
-                    \ an alias that is in use is left out, unless a Snapshot resource\
-                    \ shows that it gets no documents twice and keeps its write index.\
-                    \ The result has the command that adds it."
+                    \ rename. Otherwise overwritten indices keep their aliases. In\
+                    \ a cluster with aliases, those of the snapshot are restored only\
+                    \ if a Snapshot resource shows that none gets documents twice\
+                    \ or another write index. Otherwise all are left out, and the\
+                    \ result says how to add them."
                   type: boolean
                 includeGlobalState:
                   description: "true: cluster settings, templates, pipelines and policies\

@@ -64,7 +64,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "`spec.version` has another major version, and the cluster cannot run it yet, or that is not known. Or the"
-                    + " snapshot before the upgrade cannot be taken. No node was changed",
+                    + " snapshot before the upgrade cannot be taken, for example because a new resource has a later version than its kept volumes. No node was changed",
             "remove each obstacle: see [upgrades](upgrade-elasticsearch.md). To stay with the running version,"
                     + " set `spec.version` back"),
     NodesFailing(

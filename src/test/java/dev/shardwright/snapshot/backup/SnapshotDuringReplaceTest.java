@@ -34,19 +34,24 @@ class SnapshotDuringReplaceTest {
         return cluster.add(new FakeIndex(name, name + "-uuid", 1, settings));
     }
 
+    private static void runFor(SnapshotWorld world, int seconds) {
+        world.stopAfter(seconds);
+        world.run();
+    }
+
     private void swap() {
         cluster.indices.remove("orders");
         cluster.indices.get(RESTORED).aliases.put(CopyName.REPLACE.of(ID), false);
     }
 
     private void waitsAndThenSavesTheIndex(SnapshotWorld world) {
-        world.runFor(120);
+        runFor(world, 120);
         assertThat(world.succeeded().getReason()).isEqualTo("ClusterChanging");
         assertThat(cluster.changes).isEmpty();
 
         cluster.indices.remove(RESTORED);
         add("orders", Map.of());
-        world.runFor(300);
+        runFor(world, 300);
         assertThat(world.succeeded().getStatus()).isEqualTo("True");
         assertThat(world.counts().indices()).containsKey("orders");
     }
@@ -73,7 +78,7 @@ class SnapshotDuringReplaceTest {
     void aReplacementThatDoesNotEndStopsNoBackup() {
         swap();
         SnapshotWorld world = new SnapshotWorld(cluster, 1);
-        world.runFor(4000);
+        runFor(world, 4000);
         assertThat(world.succeeded().getStatus()).isEqualTo("True");
     }
 
@@ -81,7 +86,7 @@ class SnapshotDuringReplaceTest {
     void neitherTheDownloadNorAnOldMarkHoldsIt() {
         cluster.indices.get("offers").settings.put(Replacement.BLOCKED_BY, "earlier");
         SnapshotWorld world = new SnapshotWorld(cluster, 1);
-        world.runFor(120);
+        runFor(world, 120);
         assertThat(world.succeeded().getStatus()).isEqualTo("True");
     }
 }

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
@@ -35,9 +36,12 @@ class KeptVolumesUpgradeRuleTest {
         return Scene.running("all 2 master,data").version(version, version);
     }
 
-    private static Scene recreated(String wanted, String... versions) {
-        return withVolumes(
-                running(wanted).forming().withoutStatefulSet("all").facts(ElasticsearchFacts.NONE), versions);
+    /** The plan of a new resource, which has no status, no StatefulSet and no pod. */
+    private static Plan recreated(Scene wanted, String... versions) {
+        Scene scene = withVolumes(wanted.withoutStatefulSet("all").facts(ElasticsearchFacts.NONE), versions);
+        ElasticCluster cluster = scene.wanted();
+        cluster.setStatus(null);
+        return Planner.plan(cluster, scene.observe(), Fixtures.NOW);
     }
 
     private static List<String> recorded(Scene scene, boolean hasBackups) {
@@ -51,7 +55,7 @@ class KeptVolumesUpgradeRuleTest {
     @ParameterizedTest
     @ValueSource(strings = {"8.19.22", NEW})
     void aLaterVersionStartsNoNode(String wanted) {
-        Plan plan = recreated(wanted, "8.19.20", OLD).plan();
+        Plan plan = recreated(running(wanted), "8.19.20", OLD);
         assertThat(plan.mayAct()).isFalse();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.reason()).isEqualTo(ConditionReason.UpgradeBlocked);
@@ -61,16 +65,14 @@ class KeptVolumesUpgradeRuleTest {
 
     @Test
     void otherResourcesAdoptTheirVolumes() {
-        assertThat(recreated(OLD, OLD, OLD).plan().mayAct())
+        assertThat(recreated(running(OLD), OLD, OLD).mayAct())
                 .as("the same version")
                 .isTrue();
-        assertThat(recreated(NEW, OLD, NEW).plan().mayAct())
+        assertThat(recreated(running(NEW), OLD, NEW).mayAct())
                 .as("the upgrade has begun")
                 .isTrue();
-        assertThat(recreated(NEW).plan().mayAct()).as("it never had backups").isTrue();
-        assertThat(recreated(NEW, OLD, OLD)
-                        .with("update: {snapshotBeforeUpgrade: false}")
-                        .plan()
+        assertThat(recreated(running(NEW)).mayAct()).as("it never had backups").isTrue();
+        assertThat(recreated(running(NEW).with("update: {snapshotBeforeUpgrade: false}"), OLD, OLD)
                         .mayAct())
                 .as("the user wants no snapshot")
                 .isTrue();
