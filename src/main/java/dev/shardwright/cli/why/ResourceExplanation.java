@@ -298,7 +298,7 @@ final class ResourceExplanation {
                 title,
                 objects.stream()
                         .filter(object -> object.group().equals(group))
-                        .map(object -> object.reason() + " " + shown(object.text())));
+                        .map(object -> object.reason() + " " + kubectl.inContext(resource, object.text())));
     }
 
     private void addBackups() {
