@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Completes status.applicationData of a Snapshot once, also if an earlier release has taken it. Retention then
+ * Completes status.applicationData and status.bytes of a Snapshot once, also if an earlier release has taken it. Retention then
  * compares runs without reading the repository.
  */
 final class Measurement implements Workflow<SnapshotStatus> {
@@ -73,9 +74,18 @@ final class Measurement implements Workflow<SnapshotStatus> {
                 .orElseGet(() -> SnapshotCounts.lost(info));
         Map<String, Long> sizes = sizes(place, info.name());
         run.write(status.toBuilder()
+                .bytes(added(repository, info.name()).orElse(null))
                 .applicationData(
                         Amounts.of(info, Amounts.indicesOfApplications(info), counts.indices(), Optional.of(sizes)))
                 .build());
+    }
+
+    /** What the snapshot has added to the repository. Nothing depends on it, so one attempt is enough. */
+    private Optional<ByteProgress> added(String repository, String snapshot) {
+        return cluster.attempt(api -> api.progress(repository, snapshot))
+                .flatMap(progress -> progress)
+                .map(progress -> new ByteProgress(
+                        progress.added().bytes(), progress.added().bytes()));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.ApplicationData;
+import dev.shardwright.api.snapshot.ByteProgress;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -47,6 +48,22 @@ class MeasurementTest {
                 .returns(1, ApplicationData::uncounted)
                 .returns(3L, ApplicationData::documents)
                 .returns(2000L, ApplicationData::bytes);
+    }
+
+    @Test
+    void theAddedBytesAreThoseOfTheFinishedSnapshotOrAbsent() {
+        world.run();
+        assertThat(world.status().bytes()).as("a reading from before the end").isNull();
+        measured();
+        assertThat(world.status().bytes()).isEqualTo(new ByteProgress(2000, 2000));
+    }
+
+    @Test
+    void theMeasurementDoesNotWaitForTheAddedBytes() {
+        world.run();
+        world.operator.lose("progress");
+        assertThat(measured().bytes()).isEqualTo(1000);
+        assertThat(world.status().bytes()).isNull();
     }
 
     @Test

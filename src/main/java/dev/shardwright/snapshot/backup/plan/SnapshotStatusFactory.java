@@ -252,14 +252,8 @@ public final class SnapshotStatusFactory {
                 .finishedAt(finishedAt)
                 .percent(whole ? Integer.valueOf(100) : before.percent())
                 .shards(new ShardProgress(shards.total(), shards.successful(), shards.failed()))
-                .bytes(
-                        before.bytes() == null
-                                ? null
-                                : new ByteProgress(
-                                        before.bytes().total(),
-                                        whole
-                                                ? before.bytes().total()
-                                                : before.bytes().done()))
+                // The last progress lacks the shards that began after it. Measurement reads the final number.
+                .bytes(null)
                 .eta(null)
                 .indices(info.indices().size())
                 .documents(counts == null || !hasNumber(counts) ? before.documents() : Long.valueOf(counts.documents()))
