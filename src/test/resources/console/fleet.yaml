@@ -167,7 +167,7 @@ spec:
   version: 8.19.21
   nodePools: [{name: node, replicas: 5, roles: [master, data, ingest], storage: {size: 200Gi}}]
 status:
-  recoveryPoint: {repository: backups, outcome: Restores, snapshot: nightly-20260312-0300, startedAt: "2026-03-12T03:00:00Z"}
+  recoveryPoint: {repository: backups, outcome: Stops, snapshot: nightly-20260312-0300, startedAt: "2026-03-12T03:00:00Z"}
   observedGeneration: 1
   health: green
   nodes: 5/5

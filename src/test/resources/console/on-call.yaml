@@ -74,6 +74,7 @@ status:
     repository: restoring
     outcome: Stops
     snapshot: after-the-release
+    fuller: before-the-release
     startedAt: "2026-03-12T09:20:00Z"
     message: "a recovery would stop. After a loss, it would say: no snapshot is plainly the best one"
     action: "a recovery would stop and wait for you. Its snapshot has much less data than an older one. If data is gone by mistake, restore it from before-the-release. See docs/disaster-recovery.md#what-a-loss-would-cost"
@@ -100,8 +101,18 @@ status:
   observedGeneration: 1
   startedAt: "2026-03-12T07:45:00Z"
   finishedAt: "2026-03-12T07:45:00Z"
+  snapshot: first
+  countsConfigMap: first-counts
   documents: 1800
   conditions: [{type: Succeeded, status: "True", reason: Completed, lastTransitionTime: "2026-03-12T07:45:00Z", message: 2 indices}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: first-counts, namespace: on-call}
+data:
+  counts.json: |
+    {"snapshot": "first", "names": ["orders", "logs"], "streams": {"logs": [".ds-logs-000001"]},
+     "indices": {"orders": {"lowest": 1500, "highest": 1500}, ".ds-logs-000001": {"lowest": 300, "highest": 300}, "closed": {"uncounted": "it is closed"}}}
 ---
 apiVersion: shardwright.dev/v1alpha1
 kind: Snapshot
@@ -111,8 +122,18 @@ status:
   observedGeneration: 1
   startedAt: "2026-03-12T08:50:00Z"
   finishedAt: "2026-03-12T08:50:00Z"
+  snapshot: before-the-release
+  countsConfigMap: before-the-release-counts
   documents: 2001
   conditions: [{type: Succeeded, status: "True", reason: Completed, lastTransitionTime: "2026-03-12T08:50:00Z", message: 2 indices}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: before-the-release-counts, namespace: on-call}
+data:
+  counts.json: |
+    {"snapshot": "before-the-release", "names": ["orders", "logs"], "streams": {"logs": [".ds-logs-000001"]},
+     "indices": {"orders": {"lowest": 1500, "highest": 1500}, ".ds-logs-000001": {"lowest": 501, "highest": 501}}}
 ---
 apiVersion: shardwright.dev/v1alpha1
 kind: Snapshot
@@ -122,8 +143,18 @@ status:
   observedGeneration: 1
   startedAt: "2026-03-12T09:20:00Z"
   finishedAt: "2026-03-12T09:20:00Z"
+  snapshot: after-the-release
+  countsConfigMap: after-the-release-counts
   documents: 1
   conditions: [{type: Succeeded, status: "True", reason: Completed, lastTransitionTime: "2026-03-12T09:20:00Z", message: 2 indices}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: after-the-release-counts, namespace: on-call}
+data:
+  counts.json: |
+    {"snapshot": "after-the-release", "names": ["orders", "logs"], "streams": {"logs": [".ds-logs-000001"]},
+     "indices": {"orders": {"lowest": 0, "highest": 0}, ".ds-logs-000001": {"lowest": 1, "highest": 1}}}
 ---
 # A node with the only copy of a shard crashes.
 apiVersion: shardwright.dev/v1alpha1
@@ -203,3 +234,25 @@ status:
   conditions:
   - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-03-01T08:00:00Z", message: "all 3 nodes are in the cluster; green: all shards are assigned"}
   plan: [{node: earlier-node-0, state: Member, intent: Keep}]
+---
+# Three events of one second. The API server lists them by name.
+apiVersion: v1
+kind: Event
+metadata: {name: restoring.b, namespace: on-call}
+involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: on-call, name: restoring}
+reason: First
+lastTimestamp: "2026-03-12T09:10:00Z"
+---
+apiVersion: v1
+kind: Event
+metadata: {name: restoring.c, namespace: on-call}
+involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: on-call, name: restoring}
+reason: Second
+lastTimestamp: "2026-03-12T09:10:00Z"
+---
+apiVersion: v1
+kind: Event
+metadata: {name: restoring.a, namespace: on-call}
+involvedObject: {apiVersion: shardwright.dev/v1alpha1, kind: ElasticCluster, namespace: on-call, name: restoring}
+reason: Third
+lastTimestamp: "2026-03-12T09:10:00Z"

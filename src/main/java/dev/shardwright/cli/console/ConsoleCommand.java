@@ -1,13 +1,16 @@
 package dev.shardwright.cli.console;
 
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.cli.kubectl.ConnectionOptions;
 import dev.shardwright.cli.kubectl.KubectlCommand;
 import dev.shardwright.cli.kubectl.KubectlServer;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.PrivateFolder;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,9 +49,10 @@ public final class ConsoleCommand extends KubectlCommand {
             route = "#/" + resource.id().kind().plural() + "/" + resource.namespace() + "/"
                     + resource.id().name();
         }
+        UserKubectl pinned = pinned();
         try (PrivateFolder folder = new PrivateFolder(computer);
-                ConsoleServer server = serve(folder.file("api"));
-                KubectlServer proxy = kubectl.serve(
+                ConsoleServer server = serve(folder.file("api"), pinned);
+                KubectlServer proxy = pinned.serve(
                         "Starting to serve on ",
                         computer::warn,
                         "proxy",
@@ -84,15 +88,32 @@ public final class ConsoleCommand extends KubectlCommand {
                 : Optional.of(kubectl.currentNamespace());
     }
 
-    private ConsoleServer serve(Path socket) {
-        // The commands that the page offers must reach the same Kubernetes, from any folder.
-        String context = kubectl.currentContext() + "\n"
-                + (connection.file == null
-                        ? ""
-                        : "kubeconfig " + computer.folder().resolve(connection.file) + "\n")
-                + (connection.user == null ? "" : "as " + connection.user + "\n");
+    /**
+     * The page and its commands must reach the same Kubernetes: from any folder and terminal, and after a change of the current
+     * context.
+     */
+    private UserKubectl pinned() {
+        ConnectionOptions pinned = new ConnectionOptions();
+        pinned.namespace = connection.namespace;
+        pinned.user = connection.user;
+        pinned.context = kubectl.context()
+                .or(() -> kubectl.start("config", "current-context")
+                        .optionalText()
+                        .map(String::strip))
+                .orElse(null);
+        pinned.file = Optional.ofNullable(connection.file)
+                // No option can name a list of files.
+                .or(() -> Optional.ofNullable(computer.environment().get("KUBECONFIG"))
+                        .filter(files -> !files.isEmpty() && !files.contains(File.pathSeparator))
+                        .map(Path::of))
+                .map(computer.folder()::resolve)
+                .orElse(null);
+        return UserKubectl.of(computer, pinned);
+    }
+
+    private ConsoleServer serve(Path socket, UserKubectl pinned) {
         try {
-            return new ConsoleServer(port, new ConsoleData(socket), context);
+            return new ConsoleServer(port, new ConsoleData(new ProxySocket(socket), pinned), pinned.options());
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(
                     "the page cannot be served: " + e.getMessage()

@@ -2,6 +2,8 @@ package dev.shardwright.cli.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.cli.terminal.BundledFile;
@@ -12,6 +14,7 @@ import java.net.URI;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -33,12 +36,12 @@ final class ConsoleServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ConsoleData data;
-    private final String context;
+    private final List<String> options;
 
-    /** @param context the options for the commands that the page offers, one in each line */
-    ConsoleServer(int port, ConsoleData data, String context) throws IOException {
+    /** @param options those for the commands that the page offers */
+    ConsoleServer(int port, ConsoleData data, List<String> options) throws IOException {
         this.data = data;
-        this.context = context;
+        this.options = options;
         byte[] key = new byte[16];
         RANDOM.nextBytes(key);
         root = "/" + HexFormat.of().formatHex(key) + "/";
@@ -54,7 +57,7 @@ final class ConsoleServer implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            ConsoleData.Page page = page(exchange.getRequestMethod(), exchange.getRequestURI());
+            Page page = page(exchange.getRequestMethod(), exchange.getRequestURI());
             exchange.getResponseHeaders().set("Content-Type", page.type());
             // A link to another site must not carry the key.
             exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
@@ -65,29 +68,30 @@ final class ConsoleServer implements AutoCloseable {
         }
     }
 
-    private ConsoleData.Page page(String method, URI address) throws IOException {
+    private Page page(String method, URI address) {
         String path = address.getRawPath();
         boolean hasKey = path.length() >= root.length()
                 && MessageDigest.isEqual(
                         root.getBytes(UTF_8), path.substring(0, root.length()).getBytes(UTF_8));
         if (!hasKey || !method.equals("GET")) {
-            return ConsoleData.Page.text(
-                    403, "Open the link that kubectl shardwright console has printed. It only reads.");
+            return Page.text(403, "Open the link that kubectl shardwright console has printed. It only reads.");
         }
         String name = path.equals(root) ? "index.html" : path.substring(root.length());
         if (name.startsWith(DATA)) {
             return data.read(name.substring(DATA.length()), query(address));
         }
-        if (name.equals("context.txt")) {
-            return ConsoleData.Page.text(200, context);
+        if (name.equals("options.json")) {
+            ArrayNode words = JsonNodeFactory.instance.arrayNode();
+            options.forEach(words::add);
+            return Page.json(200, words);
         }
         Matcher file = FILE.matcher(name);
         if (!file.matches()) {
-            return ConsoleData.Page.notFound();
+            return Page.notFound();
         }
         return BundledFile.find(name.equals("advice.txt") ? name : "console/" + name)
-                .map(content -> new ConsoleData.Page(200, TYPES.get(file.group(1)) + "; charset=utf-8", content))
-                .orElseGet(ConsoleData.Page::notFound);
+                .map(content -> new Page(200, TYPES.get(file.group(1)) + "; charset=utf-8", content))
+                .orElseGet(Page::notFound);
     }
 
     /** A name of Kubernetes needs no escapes. */

@@ -54,7 +54,7 @@ public final class OperatorLeases {
     /** Without the permission for all namespaces, it looks in this one and in the usual one. */
     public Seen read() {
         try {
-            return new Seen(installations(everywhere.items().stream()), false);
+            return seen(everywhere.items(), true);
         } catch (KubectlFailure e) {
             if (!e.isForbidden()) {
                 throw e;
@@ -63,9 +63,16 @@ public final class OperatorLeases {
         List<KubectlCall> calls = Stream.of(kubectl, kubectl.in(USUAL_NAMESPACE))
                 .map(place -> place.get("leases.coordination.k8s.io", "--field-selector", "metadata.name=" + NAME))
                 .toList();
-        List<Installation> found =
-                installations(calls.stream().flatMap(call -> call.optionalItems().orElse(List.of()).stream()));
-        return new Seen(found, found.isEmpty());
+        return seen(
+                calls.stream()
+                        .flatMap(call -> call.optionalItems().orElse(List.of()).stream())
+                        .toList(),
+                false);
+    }
+
+    /** @param areAll whether the Leases are those of all namespaces */
+    public static Seen seen(List<JsonNode> leases, boolean areAll) {
+        return new Seen(installations(leases.stream()), !areAll && leases.isEmpty());
     }
 
     /** The same for a command that works without them. */

@@ -8,7 +8,7 @@ import {Said} from './messages.js';
 import {nodeTable} from './nodes.js';
 import {badge, conditions, link, place, refusals, section, stateOf, table} from './parts.js';
 import {repositoriesOf, runsOf, schedulesOf} from './runs.js';
-import {sorted} from './state.js';
+import {nextRun, sorted} from './state.js';
 import {DAY, ago, date, number} from './text.js';
 import {timeline} from './timeline.js';
 import {otherConcerns, runningWork, verdictOf} from './verdict.js';
@@ -52,12 +52,12 @@ function backups(cluster, stored) {
     const refused = refusals(stored.refused, place(namespace));
     return section('Backups',
         refused,
-        runs.length > 0 && backupHistory(cluster, runs),
+        runs.length > 0 && backupHistory(cluster, runs, repositoriesOf(cluster, stored.snapshotrepositories)),
         table('Schedules', schedules, {
             Schedule: ({metadata}) => h('span', {class: 'title'}, link('SnapshotSchedule', namespace, metadata.name)),
             State: stateOf,
             'Last success': ({status}) => ago(status?.lastSuccess?.at) ?? h('span', {class: 'muted'}, 'none by this schedule'),
-            'Next run': ({status}) => ago(status?.nextRun),
+            'Next run': schedule => ago(nextRun(schedule)),
             'Restore proven': ({status, spec}) => ago(status?.lastProof?.at) ?? (spec.drill ? badge('warn', 'never') : h('span', {class: 'muted'}, 'no drill')),
         }, !refused && 'No SnapshotSchedule stores snapshots of this cluster.'));
 }

@@ -4,16 +4,14 @@ import {h, icon} from './dom.js';
 const SHOWN_FOR = 6_000;
 
 /** The options with which the console was started, such as the context. A copied command must reach the same Kubernetes. */
-export const connection = await fetch('context.txt').then(answer => answer.text()).then(text => new Map(
-    [...text.matchAll(/^(context|kubeconfig|as) (.+)$/gm)].map(([, option, value]) => [option, value]).filter(([, value]) => value !== '(none)')));
+export const OPTIONS = await fetch('options.json').then(answer => answer.json());
 
 export const quote = word => (/^[\w@%+:,./-][\w@%+:,./=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 const joined = words => words.map(quote).join(' ');
-const options = () => [...connection].flatMap(([option, value]) => [`--${option}`, value]);
 
-/** A command line of the kubectl plugin. */
-export const plugin = (namespace, ...words) => joined(['kubectl', 'shardwright', ...words, '-n', namespace, ...options()]);
+/** A command line of the kubectl plugin. The namespace can be empty. */
+export const plugin = (namespace, ...words) => joined(['kubectl', 'shardwright', ...words, ...(namespace ? ['-n', namespace] : []), ...OPTIONS]);
 
 /** A word in which the shell expands and runs nothing. Outside of quotes, punctuation at its end belongs to the sentence. */
 const PART = String.raw`[\w@%+=/-]|[:,.]+(?=[\w@%+=/'"-])|'[^'\p{C}]*'|\\'|"[^"$\x60\\!\p{C}]*"`;
@@ -32,7 +30,7 @@ export function completed(text, namespace) {
     const verb = words[words[1] === '-n' ? 3 : 1];
     if (!VERBS.has(verb) || !words.every(word => !word.startsWith('-') || OPTION.test(word))) return undefined;
     const hasNamespace = words.some(word => /^(-n|-A|--namespace(=.*)?)$/.test(word));
-    return `${text} ${joined([...(hasNamespace ? [] : ['-n', namespace]), ...options()])}`.trimEnd();
+    return `${text} ${joined([...(hasNamespace ? [] : ['-n', namespace]), ...OPTIONS])}`.trimEnd();
 }
 
 export const copyButton = (line, label) =>

@@ -13,8 +13,23 @@ function fill(element, attributes = {}, children) {
 
 export const icon = name => svg('svg', {class: `icon ${name}`, 'aria-hidden': 'true'}, svg('use', {href: `#${name}`}));
 
-// Makes a node equal to a new one, and changes only what differs: focus, selection, scroll position and opened details stay.
+/** What Enter does on this element. */
+const targetOf = element => element.getAttribute('href') ?? element.getAttribute('data-copy');
+
+/**
+ * Makes a node equal to a new one, and changes only what differs: selection, scroll position and opened details stay.
+ * The focus stays with its link or command, also in another row. If that is gone, it must not be on a different one.
+ */
 export function patch(old, fresh) {
+    const focused = old.contains(document.activeElement) ? document.activeElement : undefined;
+    const target = focused && targetOf(focused);
+    patchNode(old, fresh);
+    if (!target || (focused.isConnected && targetOf(focused) === target)) return;
+    focused.blur();
+    [...old.querySelectorAll('a, button')].find(element => targetOf(element) === target)?.focus({preventScroll: true});
+}
+
+function patchNode(old, fresh) {
     if (old.nodeName !== fresh.nodeName) return old.replaceWith(fresh);
     if (old.nodeType === Node.TEXT_NODE) {
         if (old.data !== fresh.data) old.data = fresh.data;
@@ -28,6 +43,6 @@ export function patch(old, fresh) {
     }
     const before = [...old.childNodes];
     const after = [...fresh.childNodes];
-    after.forEach((child, i) => (before[i] ? patch(before[i], child) : old.append(child)));
+    after.forEach((child, i) => (before[i] ? patchNode(before[i], child) : old.append(child)));
     before.slice(after.length).forEach(child => child.remove());
 }

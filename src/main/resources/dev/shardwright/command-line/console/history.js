@@ -1,6 +1,7 @@
 // The backups of a cluster over time: the picture, and the run that the user has chosen in it.
 import {chart, extent, runAt} from './chart.js';
 import {command, plugin} from './commands.js';
+import {indexNames, readCounts, unread, withDocumentsOf} from './counts.js';
 import {h, patch} from './dom.js';
 import {paragraph} from './messages.js';
 import {badge, link} from './parts.js';
@@ -13,16 +14,33 @@ const KEYS = new Map([['ArrowLeft', 'earlier'], ['ArrowRight', 'later'], ['Home'
 /** The runs on the page, and what the user has chosen. The choice stays when the page reads the runs again. */
 let shown = {};
 
-export function backupHistory(cluster, runs) {
+export function backupHistory(cluster, runs, repositories) {
     const choice = shown.cluster?.metadata.uid === cluster.metadata.uid ? shown : {range: 'All', index: ''};
-    shown = {...choice, cluster, runs};
+    shown = {...choice, cluster, runs, repositories, address: location.hash};
+    count();
     return figure();
+}
+
+function inRange() {
+    const length = RANGES.get(shown.range);
+    return shown.runs.filter(({time}) => !length || time >= Date.now() - length);
+}
+
+/** Reads the counts that the picture needs for the entered indices. After a failure, the next refresh tries again. */
+async function count() {
+    const {uid, namespace} = shown.cluster.metadata;
+    const isWanted = () => shown.address === location.hash && shown.cluster.metadata.uid === uid && indexNames(shown.index).length > 0;
+    try {
+        await readCounts(namespace, () => (isWanted() ? inRange() : []), () => redraw({isRefused: false}));
+    } catch (failure) {
+        if (isWanted()) redraw({isRefused: failure.status === 403});
+    }
 }
 
 /** The runs in the chosen range. Until the user chooses one, it is the newest snapshot that can be restored. */
 function visible() {
-    const length = RANGES.get(shown.range);
-    const runs = shown.runs.filter(({time}) => !length || time >= Date.now() - length);
+    const names = indexNames(shown.index);
+    const runs = names.length > 0 ? withDocumentsOf(names, inRange()) : inRange();
     const chosen = runs.find(({key}) => key === shown.key) ?? runs.findLast(canRestore) ?? runs.at(-1);
     const at = runs.indexOf(chosen);
     const moves = {
@@ -33,7 +51,7 @@ function visible() {
         earlierFailure: runs.slice(0, at).findLast(hasProblem),
         laterFailure: runs.slice(at + 1).find(hasProblem),
     };
-    return {runs, chosen, at, moves, edges: extent(shown.runs, length)};
+    return {runs, chosen, at, moves, edges: extent(shown.runs, RANGES.get(shown.range))};
 }
 
 function figure() {
@@ -42,7 +60,8 @@ function figure() {
     const button = (move, label, text) => h('button', {type: 'button', 'data-move': move, 'aria-label': label, title: label, 'aria-disabled': String(!moves[move])}, text);
     return h('figure', {id: 'history'},
         h('figcaption', {},
-            h('div', {}, h('b', {}, 'Documents in each snapshot'), h('p', {class: 'muted'}, summary(runs))),
+            h('div', {}, h('b', {}, `Documents${ofIndices()} in each snapshot`), h('p', {class: 'muted'}, summary(runs), countsMissing(runs))),
+            indexField(),
             ranges.length > 1 && h('div', {class: 'buttons', role: 'group', 'aria-label': 'Range'},
                 ranges.map(([name]) => h('button', {type: 'button', 'data-range': name, 'aria-pressed': String(name === shown.range)}, name)))),
         chart(runs, edges, chosen, chosen && {
@@ -60,6 +79,16 @@ function figure() {
             canRestore(chosen) && !shown.cluster.spec.hibernate && restore(chosen)));
 }
 
+const ofIndices = () => (indexNames(shown.index).length > 0 ? ` of ${indexNames(shown.index).join(', ')}` : '');
+
+const indexField = () => h('label', {}, 'Index ', h('input', {
+    id: 'index', value: shown.index, placeholder: 'all', title: 'Indices, data streams or patterns, such as logs-*', autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none'}));
+
+function countsMissing(runs) {
+    const left = ofIndices() ? unread(runs).length : 0;
+    return left > 0 && (shown.isRefused ? ' · You have no permission to read the ConfigMaps with the counts' : ` · ${number(left)} not read yet`);
+}
+
 function summary(runs) {
     const part = (all, noun) => {
         const {skipped = [], failed = [], doubtful = []} = Object.groupBy(all.filter(hasProblem),
@@ -74,9 +103,17 @@ const nameOf = ({isDrill, name, schedule}) => `${isDrill ? 'Drill' : 'Snapshot'}
 
 const measures = ({time, documents}) => `${date(time)}, ${clock(time)}${documents === undefined ? '' : ` · ${counted(documents, 'document')}`}`;
 
+/** Why a complete snapshot may be the wrong one. */
+function shortage(run) {
+    if (!canRestore(run)) return undefined;
+    if (ofIndices()) return run.documents === 0 && `No documents${ofIndices()}`;
+    const {fuller, snapshot, newest} = shown.cluster.status?.recoveryPoint ?? {};
+    return fuller && [snapshot, newest].includes(run.snapshot ?? run.name) && `Far fewer documents than ${fuller}`;
+}
+
 const headline = run => h('p', {class: 'which'},
     h('b', {}, run.kind ? [run.isDrill ? 'Drill ' : 'Snapshot ', link(run.kind, shown.cluster.metadata.namespace, run.name)] : nameOf(run)),
-    badge(run.tone, run.text),
+    shortage(run) ? badge('warn', shortage(run)) : badge(run.tone, run.text),
     h('span', {class: 'muted'}, measures(run)));
 
 const canRestore = run => run.isStored && !hasProblem(run);
@@ -85,17 +122,24 @@ const canRestore = run => run.isStored && !hasProblem(run);
 function restore(run) {
     const {namespace, name} = shown.cluster.metadata;
     const isChosen = run.key === shown.key;
-    const field = h('input', {id: 'index', value: shown.index, placeholder: 'index', autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none'});
-    return h('p', {class: 'restore'},
-        h('label', {}, 'Restore ', field, isChosen ? ' from this snapshot' : ' from its newest snapshot'),
-        // No index has capitals in its name, so the command changes nothing until the user has entered one.
-        command(plugin(namespace, 'restore', name, shown.index.trim() || 'INDEX', ...(isChosen ? ['--snapshot', run.name] : []))));
+    const from = [...(isChosen ? ['--snapshot', run.name] : []), ...(shown.repositories.length > 1 ? ['--repository', run.repository] : [])];
+    // No index has capitals in its name, so the command changes nothing until the user has entered one.
+    const line = (...how) => command(plugin(namespace, 'restore', name, indexNames(shown.index).join() || 'INDEX', ...from, ...how));
+    const source = isChosen ? 'this snapshot' : 'its newest snapshot';
+    return h('dl', {class: 'commands restore'},
+        h('div', {}, h('dt', {}, `Restore from ${source}. An existing index is kept as a copy, and refuses writes meanwhile`), h('dd', {}, line('--replace'))),
+        h('div', {}, h('dt', {}, 'Or restore under another name'), h('dd', {}, line('--to', 'restored-*'))));
+}
+
+function redraw(change) {
+    Object.assign(shown, change);
+    const old = document.getElementById('history');
+    if (old) patch(old, figure());
 }
 
 function choose(choice) {
-    Object.assign(shown, choice);
-    const old = document.getElementById('history');
-    if (old) patch(old, figure());
+    redraw(choice);
+    count();
 }
 
 function move(name) {
@@ -121,4 +165,4 @@ addEventListener('keydown', event => {
 });
 
 addEventListener('input', ({target}) => target.id === 'index' && choose({index: target.value}));
-addEventListener('resize', () => choose({}));
+addEventListener('resize', () => redraw({}));

@@ -33,7 +33,13 @@ export const scope = new URLSearchParams(location.search).get('namespace')?.trim
 /** All namespaces in which resources were found. */
 export const namespaces = new Set();
 
-/** status is that of HTTP, or 0 without an answer. */
+/** The causes of a Failure that have no status in HTTP. */
+export const NO_NAMESPACE = 'no namespace';
+export const NO_CONSOLE = 'no console';
+export const OTHER_CONSOLE = 'other console';
+export const TOO_SLOW = 'too slow';
+
+/** status is that of HTTP, or one of the above. */
 export class Failure extends Error {
     constructor(status, message) {
         super(message);
@@ -41,22 +47,27 @@ export class Failure extends Error {
     }
 }
 
-async function get(plural, query) {
+const TIMEOUT = 20_000;
+let requests = new AbortController();
+
+/** Ends the running requests. A browser opens only a few connections, so those that hang would delay the next ones. */
+export function cancelRequests() {
+    requests.abort();
+    requests = new AbortController();
+}
+
+async function get(subject, query) {
     let answer, body;
     try {
-        answer = await fetch(`data/${plural}?${new URLSearchParams(query)}`, {signal: AbortSignal.timeout(60_000)});
+        answer = await fetch(`data/${subject}?${new URLSearchParams(query)}`, {signal: AbortSignal.any([requests.signal, AbortSignal.timeout(TIMEOUT)])});
         body = await answer.text();
     } catch (error) {
-        throw new Failure(0, error.message);
+        throw new Failure(error instanceof TypeError ? NO_CONSOLE : TOO_SLOW, error.message);
     }
     if (answer.ok) return JSON.parse(body);
-    let message = body;
-    try {
-        message = JSON.parse(body).message;
-    } catch {
-        // The plugin itself answers with plain text.
-    }
-    throw new Failure(answer.status, message);
+    if (answer.headers.get('Content-Type') === 'application/json') throw new Failure(answer.status, JSON.parse(body).message);
+    // The plugin itself answers with plain text. A console that was started later on the same port has another key.
+    throw new Failure(answer.status === 403 ? OTHER_CONSOLE : answer.status, body);
 }
 
 const unlessForbidden = failure => {
@@ -76,6 +87,17 @@ export async function lists(plurals, namespace = scope) {
 }
 
 export const resource = (plural, namespace, name) => get(plural, {namespace, name});
+
+/** `downFor` is for how long no operator has run. `isHidden` is true if the user may not find that out. */
+export const operator = namespace => get('operator', {namespace});
+
+/** False without the permission to find that out. */
+export const lacksNamespace = namespace => get('namespace', {namespace}).then(() => false, failure => failure.status === 404);
+
+/** The documents of each index in a snapshot, from this ConfigMap. undefined if that has no counts. */
+export const counts = (namespace, name) => get('counts', {namespace, name}).catch(failure => {
+    if (failure.status !== 404) throw failure;
+});
 
 /** The events about our resources, or about one of them. undefined without permission. */
 export async function events(namespace = scope, about) {

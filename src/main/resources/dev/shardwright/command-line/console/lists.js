@@ -1,23 +1,25 @@
 // The views that list resources.
 import {h} from './dom.js';
-import {Failure, KINDS, events, lists} from './kubernetes.js';
-import {address, applied, badge, clusterOf, health, link, nodes, progress, recovery, refusals, section, stateOf, step, table, tally, title, workBar} from './parts.js';
+import {Failure, KINDS, NO_NAMESPACE, events, lacksNamespace, lists, scope} from './kubernetes.js';
+import {address, applied, badge, clusterOf, health, link, nodes, place, progress, recovery, refusals, section, stateOf, step, table, tally, title, workBar} from './parts.js';
 import {schedulesOf} from './runs.js';
-import {now, sorted, workOfVerdict} from './state.js';
+import {nextRun, now, sorted, workOfVerdict} from './state.js';
 import {ago, number} from './text.js';
 import {timeline} from './timeline.js';
 
-const text = content => content && h('span', {class: 'clamp'}, content);
+const text = content => content && h('span', {class: 'clamp', title: content}, content);
 const newest = (resources, time) => resources.toSorted((a, b) => time(b).localeCompare(time(a)));
 const started = ({status, metadata}) => status?.startedAt ?? metadata.creationTimestamp;
 
 async function visible(...plurals) {
     const found = await lists(plurals);
     if (found.refused.length === plurals.length) throw new Failure(403, '');
+    if (scope && plurals.every(plural => !found[plural].length) && await lacksNamespace(scope)) throw new Failure(NO_NAMESPACE, '');
     return found;
 }
 
-const NOTHING = 'There are none here. For another namespace, use the field at the top.';
+/** A list that the user may not read is not known to be empty. */
+const nothing = (refused, plural) => (refused.includes(plural) ? 'Not shown.' : `There are none ${place()}.`);
 
 export async function clusters() {
     const {elasticclusters, snapshotrepositories, snapshotschedules, refused} =
@@ -36,7 +38,7 @@ export async function clusters() {
             'Recovery point': recovery,
             'Restore proven': cluster => proof(cluster) ?? h('span', {class: 'muted'}, 'no schedule'),
             'What happens': cluster => [text(now(cluster)), workOfVerdict(cluster) && workBar(workOfVerdict(cluster))],
-        }, 'There is no cluster here. To create one: kubectl apply -f samples/quickstart.yaml'),
+        }, !refused.includes('elasticclusters') && `There is no cluster ${place()}.`),
     ];
 }
 
@@ -61,10 +63,10 @@ export async function backups() {
             Schedule: title,
             'Last backup': ({status}) => ago(status?.lastSuccess?.at),
             'Restore proven': ({status, spec}) => ago(status?.lastProof?.at) ?? (spec.drill ? badge('warn', 'never') : h('span', {class: 'muted'}, 'no drill')),
-            'Next backup': ({status}) => ago(status?.nextRun),
+            'Next backup': schedule => ago(nextRun(schedule)),
             Kept: ({status}) => number(status?.kept),
             'What happens': resource => text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'snapshotschedules'))),
         section('Repositories', table('Repositories', sorted(snapshotrepositories), {
             State: stateOf,
             Repository: title,
@@ -72,7 +74,7 @@ export async function backups() {
             Type: ({status, spec}) => [status?.type, spec.readOnly && ', read-only'],
             Verified: ({status}) => status?.verifiedAt && [ago(status.verifiedAt), ` by ${status.verifiedNodes} nodes`],
             'What happens': resource => text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'snapshotrepositories'))),
         indexlifecycles.length > 0 && section('Index lifecycles', table('Index lifecycles', sorted(indexlifecycles), {
             State: stateOf,
             'Index lifecycle': title,
@@ -80,7 +82,7 @@ export async function backups() {
             'Next change': ({status}) => status?.next?.[0] && [`${status.next[0].action} ${status.next[0].index} `, ago(status.next[0].at)],
             'Indices deleted': ({status}) => number(status?.deletions),
             'What happens': resource => text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'indexlifecycles'))),
         section('Snapshots', table('Snapshots', newest(snapshots, started), {
             State: stateOf,
             Snapshot: title,
@@ -89,7 +91,7 @@ export async function backups() {
             Indices: ({status}) => number(status?.indices),
             Documents: ({status}) => number(status?.documents),
             'What happens': resource => progress(resource) ?? text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'snapshots'))),
     ];
 }
 
@@ -107,7 +109,7 @@ export async function restores() {
             Started: resource => ago(started(resource)),
             Verified: ({status}) => status?.verification && `${number(status.verification.documents)} documents`,
             'What happens': resource => [progress(resource), text(now(resource))],
-        }, NOTHING)),
+        }, nothing(found.refused, 'restores'))),
         section('Migrations', table('Migrations', newest(found.migrations, started), {
             State: stateOf,
             Migration: title,
@@ -115,7 +117,7 @@ export async function restores() {
             To: ({status}) => status?.target,
             Started: resource => ago(started(resource)),
             'What happens': resource => [step(resource), text(now(resource))],
-        }, NOTHING)),
+        }, nothing(found.refused, 'migrations'))),
     ];
 }
 
@@ -131,7 +133,7 @@ export async function contentAndUsers() {
             Cluster: clusterOf,
             Applied: applied,
             'What happens': resource => text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'clustercontents'))),
         section('Users', table('Users', sorted(elasticusers), {
             State: stateOf,
             User: title,
@@ -140,7 +142,7 @@ export async function contentAndUsers() {
             Issued: ({status}) => ago(status?.issued),
             'Next rotation': ({status}) => ago(status?.nextRotation),
             'What happens': resource => text(now(resource)),
-        }, NOTHING)),
+        }, nothing(refused, 'elasticusers'))),
     ];
 }
 
@@ -157,7 +159,7 @@ export async function kibanas() {
             Version: ({status}) => status?.version,
             Address: ({spec}) => address(spec.publicBaseUrl),
             'What happens': resource => text(now(resource)),
-        }, NOTHING),
+        }, nothing(found.refused, 'kibanas')),
     ];
 }
 

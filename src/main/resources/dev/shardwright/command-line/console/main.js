@@ -1,22 +1,19 @@
 // Shows the view in the address, and reads it again every few seconds.
-import {connection as target} from './commands.js';
+import {OPTIONS} from './commands.js';
 import {h, patch} from './dom.js';
-import {KINDS, namespaces, scope} from './kubernetes.js';
+import {nothingShown, readFailed, readSucceeded, showFreshness, viewOpened} from './freshness.js';
+import {KINDS, NO_CONSOLE, NO_NAMESPACE, OTHER_CONSOLE, TOO_SLOW, cancelRequests, namespaces, operator, scope} from './kubernetes.js';
 import {backups, clusters, contentAndUsers, history, kibanas, restores} from './lists.js';
 import {place} from './parts.js';
 import {details} from './resource.js';
-import {clock} from './text.js';
 
 const VIEWS = {'': clusters, backups, restores, content: contentAndUsers, kibanas, timeline: history};
-const SHORTEST_PAUSE = 5_000;
-const LONGEST_PAUSE = 60_000;
-/** The page spends about a twentieth of the time on reading, so a large fleet is read less often. */
-const PAUSE_FACTOR = 20;
+const PAUSE = 5_000;
 
-const [connection, filter, form] = ['connection', 'filter', 'scope'].map(id => document.getElementById(id));
-let timer, current, shown, readAt;
+const [bar, main, filter, form] = ['top', 'main', 'filter', 'scope'].map(id => document.getElementById(id));
+let timer, current, hasData;
 
-const path = () => location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
+const path = () => location.hash.replace(/^#\/?/, '').split('/');
 
 function view() {
     const [first, namespace, name] = path();
@@ -24,56 +21,68 @@ function view() {
     return Object.hasOwn(VIEWS, first) ? VIEWS[first]() : [h('h1', {}, 'There is no such page'), h('p', {}, h('a', {href: '#/'}, 'Clusters'))];
 }
 
-async function refresh() {
-    clearTimeout(timer);
-    const started = performance.now();
-    const mine = current = {};
-    const address = location.hash;
-    let content, problem = '';
-    try {
-        content = await view();
-        readAt = Date.now();
-    } catch (failure) {
-        const lasting = [401, 403, 404].includes(failure.status);
-        if (!lasting && shown === address) {
-            problem = `${explain(failure)} You see the state of ${clock(readAt)}.`;
-        } else {
-            content = [h('h1', {}, lasting ? 'This cannot be shown' : 'No connection'), h('p', {class: 'notice'}, explain(failure)), h('p', {class: 'muted'}, failure.message)];
-        }
+/** Nothing of the view before stays: not its content, its filter, its focus or its requests. */
+function openView() {
+    cancelRequests();
+    hasData = false;
+    filter.value = '';
+    main.replaceChildren(h('p', {class: 'muted'}, 'Loading…'));
+    scrollTo(0, 0);
+    for (const link of document.querySelectorAll('nav a')) {
+        link.ariaCurrent = link.getAttribute('href') === `#/${path()[0]}` ? 'page' : null;
     }
-    if (mine !== current) return;
-    patch(connection, h('p', {id: 'connection', role: 'status'}, problem));
-    if (content) show(content, address);
-    if (!document.hidden) timer = setTimeout(refresh, Math.min(Math.max(SHORTEST_PAUSE, PAUSE_FACTOR * (performance.now() - started)), LONGEST_PAUSE));
+    const views = document.querySelector('nav');
+    views.scrollLeft = (views.querySelector('[aria-current]')?.offsetLeft ?? 0) - views.clientWidth / 3;
+    viewOpened();
+    refresh();
 }
 
-function show(content, address) {
-    const main = h('main', {id: 'main', tabindex: -1}, content);
-    const heading = main.querySelector('h1').textContent;
-    select(main);
-    patch(document.getElementById('main'), main);
-    const [first] = path();
-    document.title = `${heading} - Shardwright`;
-    for (const link of document.querySelectorAll('nav a')) {
-        const isCurrent = link.getAttribute('href') === `#/${first}`;
-        if (isCurrent) link.setAttribute('aria-current', 'page');
-        else link.removeAttribute('aria-current');
-        if (isCurrent && shown !== address) link.scrollIntoView({inline: 'center', block: 'nearest'});
+async function refresh() {
+    clearTimeout(timer);
+    const mine = current = {};
+    const started = Date.now();
+    try {
+        const [content, seen] = await Promise.all([view(), operator(path()[1] ?? scope)]);
+        if (mine !== current) return;
+        show(content);
+        hasData = true;
+        readSucceeded(started, seen);
+    } catch (failure) {
+        if (mine !== current) return;
+        showFailure(failure);
     }
+    if (!document.hidden) timer = setTimeout(refresh, PAUSE);
+}
+
+/** Without a connection, the last state stays. */
+function showFailure(failure) {
+    const lasting = [401, 403, 404, NO_NAMESPACE].includes(failure.status);
+    if (hasData && !lasting) return readFailed(explain(failure));
+    show([h('h1', {}, lasting ? 'This cannot be shown' : 'No connection'), h('p', {class: 'notice'}, explain(failure)), h('p', {class: 'muted'}, failure.message)]);
+    hasData = false;
+    nothingShown();
+}
+
+function show(content) {
+    const fresh = h('main', {id: 'main', tabindex: -1}, content);
+    document.title = `${fresh.querySelector('h1').textContent} - Shardwright`;
+    select(fresh);
+    patch(main, fresh);
     patch(document.getElementById('namespaces'), h('datalist', {id: 'namespaces'}, [...namespaces].sort().map(value => h('option', {value}))));
-    if (shown !== undefined && shown !== address) scrollTo(0, 0);
-    shown = address;
 }
 
 /** Hides rows without the text of the filter. */
-function select(main) {
+function select(part) {
     const wanted = filter.value.trim().toLowerCase();
-    for (const row of main.querySelectorAll('[data-row]')) row.hidden = !row.textContent.toLowerCase().includes(wanted);
+    for (const row of part.querySelectorAll('[data-row]')) row.hidden = !row.textContent.toLowerCase().includes(wanted);
 }
 
 function explain({status}) {
     switch (status) {
-        case 0: return 'kubectl does not answer. If you have ended it, run kubectl shardwright console again.';
+        case NO_CONSOLE: return 'The console does not answer. If you have ended it, run kubectl shardwright console again.';
+        case OTHER_CONSOLE: return 'The console of this page has ended. Open the link that the new one has printed.';
+        case TOO_SLOW: return 'Kubernetes does not answer. Check your network.';
+        case NO_NAMESPACE: return `There is no namespace ${scope}. Enter another one at the top.`;
         case 401: return 'Your login to Kubernetes has expired. Log in again, then run kubectl shardwright console again.';
         case 403: return `You have no permission to read this ${place(path()[1])}. `
             + (path()[1] || scope ? 'Ask an administrator of the namespace, or enter another one at the top.' : 'Enter a namespace at the top.');
@@ -83,7 +92,14 @@ function explain({status}) {
     }
 }
 
-document.getElementById('context').append(target.get('context') ?? '');
+document.getElementById('context').append(OPTIONS.filter(option => !option.startsWith('--kubeconfig=')).map(option => option.slice(2).replace('=', ' ')).join(', '));
+// The bar at the top must not cover the element that gets the focus.
+new ResizeObserver(() => document.documentElement.style.setProperty('scroll-padding-top', `${bar.offsetHeight + 8}px`)).observe(bar);
+// The address names the view, so this link must not change it.
+document.querySelector('.skip').addEventListener('click', event => {
+    event.preventDefault();
+    main.focus();
+});
 form.namespace.value = scope;
 form.addEventListener('submit', () => {
     if (path().length === 1) form.action = location.hash;
@@ -101,6 +117,13 @@ addEventListener('keydown', event => {
         filter.blur();
     }
 });
-addEventListener('hashchange', () => (location.hash === '#main' ? undefined : refresh()));
-document.addEventListener('visibilitychange', () => (document.hidden ? clearTimeout(timer) : refresh()));
-refresh();
+addEventListener('hashchange', () => {
+    openView();
+    main.focus({preventScroll: true});
+});
+document.addEventListener('visibilitychange', () => {
+    if (document.hidden) return clearTimeout(timer);
+    showFreshness();
+    refresh();
+});
+openView();

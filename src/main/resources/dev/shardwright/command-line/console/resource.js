@@ -5,10 +5,11 @@ import {h} from './dom.js';
 import {KINDS, SHORT_NAMES, events, resource} from './kubernetes.js';
 import {Said, advice, paragraph, toDo} from './messages.js';
 import {address, applied, badge, card, clusterOf, conditions, facts, health, lasting, link, nodes, progress, section, stateOf, steps, table} from './parts.js';
-import {isOutdated, problems, state, toneOf} from './state.js';
+import {isOutdated, nextRun, problems, state, toneOf} from './state.js';
 import {ago, bytes, number, words} from './text.js';
 import {timeline} from './timeline.js';
-import {NOT_READ} from './verdict.js';
+
+const NOT_READ = 'The operator has not read the last change of the spec. If this does not change within a minute, check that the operator runs.';
 
 export async function details(plural, namespace, name) {
     const found = {...await resource(plural, namespace, name), kind: KINDS[plural]};
@@ -52,6 +53,7 @@ const FACTS = {
         Health: health(found),
         Nodes: nodes(found),
         Version: found.status?.version === found.spec.version ? found.spec.version : `${found.status?.version ?? 'none'}, to be ${found.spec.version}`,
+        Deleted: ago(found.metadata.deletionTimestamp),
         'Cluster UUID': found.status?.clusterUUID,
     }),
     Kibana: ({spec, status, metadata}) => ({
@@ -69,7 +71,7 @@ const FACTS = {
     }),
     SnapshotSchedule: ({spec, status, metadata}) => ({
         Schedule: `${spec.schedule} (${spec.timeZone})`,
-        'Next backup': ago(status?.nextRun),
+        'Next backup': ago(nextRun({status})),
         'Last backup': status?.lastSuccess && [link('Snapshot', metadata.namespace, status.lastSuccess.name), ' ', ago(status.lastSuccess.at)],
         'Restore proven': status?.lastProof && [link('Restore', metadata.namespace, status.lastProof.name), ' ', ago(status.lastProof.at)],
         'Recovery proven': status?.lastProvenRecovery && [ago(status.lastProvenRecovery.at), `, took ${status.lastProvenRecovery.duration}`],

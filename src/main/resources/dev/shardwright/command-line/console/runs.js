@@ -18,10 +18,11 @@ export const repositoriesOf = ({metadata}, repositories) => repositories
     .filter(({spec, metadata: {namespace}}) => namespace === metadata.namespace && spec.clusterRef?.name === metadata.name)
     .map(repository => repository.metadata.name);
 
-/** The schedules that store snapshots of a cluster. */
+/** The schedules that store snapshots of a cluster. As in its verdict, one without a repository counts for each cluster. */
 export function schedulesOf(cluster, schedules, repositories) {
     const own = repositoriesOf(cluster, repositories);
-    return schedules.filter(({spec, metadata: {namespace}}) => namespace === cluster.metadata.namespace && own.includes(spec.template.spec.repositoryRef.name));
+    return schedules.filter(schedule => schedule.metadata.namespace === cluster.metadata.namespace
+        && (own.includes(schedule.spec.template.spec.repositoryRef.name) || condition(schedule, 'Ready')?.reason === 'RepositoryMissing'));
 }
 
 /** The oldest first. The lists are those of the cluster's namespace. `kind` is absent for a run without a resource. */
@@ -41,12 +42,16 @@ export function runsOf(cluster, {snapshotrepositories, snapshotschedules, snapsh
 }
 
 function fromResource(resource) {
-    const {kind, metadata, status} = resource;
+    const {kind, metadata, spec, status} = resource;
     const {tone, text, condition: cause} = state(resource);
     const isDrill = kind === 'Restore';
     return {
         key: `${isDrill} ${metadata.name}`,
         name: metadata.name,
+        uid: metadata.uid,
+        snapshot: status?.snapshot,
+        repository: spec.repositoryRef?.name,
+        countsConfigMap: status?.countsConfigMap,
         time: Date.parse(status?.startedAt ?? metadata.creationTimestamp),
         schedule: metadata.labels?.[SCHEDULE],
         documents: isDrill ? status?.verification?.documents : status?.documents,

@@ -1,4 +1,4 @@
-// The state of a resource: the verdict of the operator for a cluster, and what the conditions mean for other kinds.
+// The state of a resource: for a cluster the verdict that the plugin has added, and what the conditions mean for other kinds.
 import {words} from './text.js';
 
 /** From worst to best. Each has a shape in index.html. */
@@ -11,11 +11,12 @@ export const STATES = {
     good: 'Fine',
 };
 
-/** The values of status.verdict.state, from worst to best. */
+/** The states of a verdict, from worst to best. */
 const VERDICTS = new Map([
     ['Unavailable', 'bad'],
     ['NeedsAction', 'bad'],
     ['Degraded', 'warn'],
+    ['Unknown', 'unknown'],
     ['Paused', 'idle'],
     ['Working', 'busy'],
     ['Stopped', 'idle'],
@@ -80,13 +81,16 @@ export function problems(resource) {
 /** Whether the operator has not read the last change of the spec yet. */
 export const isOutdated = ({metadata, status}) => !status?.finishedAt && (status?.observedGeneration ?? 0) < metadata.generation;
 
-export const verdictState = verdict => ({tone: VERDICTS.get(verdict.state) ?? 'unknown', text: words(verdict.state), verdict});
+/** The verdict in the status of a cluster, unless the plugin does not trust it. */
+export const trustedVerdict = ({verdict, status}) => (verdict.state === status?.verdict?.state ? status.verdict : undefined);
 
 /** The entry of status.work that is the cause of the verdict. */
-export const workOfVerdict = ({status}) => status?.work?.find(({message}) => status.verdict?.cause?.includes(message));
+export const workOfVerdict = cluster => cluster.status?.work?.find(({message}) => trustedVerdict(cluster)?.cause?.includes(message));
 
 /** One of STATES as `tone`, a few words, and the verdict or the condition that they come from. */
 export function state(resource) {
+    const {verdict} = resource;
+    if (verdict) return {tone: VERDICTS.get(verdict.state) ?? 'unknown', text: words(verdict.state), verdict};
     const because = (tone, found, text) => ({tone, text: text ?? words(found.reason), condition: found});
     const ended = condition(resource, 'Succeeded');
     const ready = condition(resource, 'Ready');
@@ -94,15 +98,17 @@ export function state(resource) {
     const changing = condition(resource, 'Reconciling');
     if (resource.metadata.deletionTimestamp) return {tone: 'busy', text: 'Being deleted'};
     if (isOutdated(resource)) return {tone: 'unknown', text: resource.status?.observedGeneration > 0 ? 'Change not read yet' : 'No status yet'};
-    if (resource.status?.verdict) return verdictState(resource.status.verdict);
     if (stalled?.status === 'True') return because('bad', stalled);
     const doubt = condition(resource, 'Trusted');
     if (doubt) return because(ended ? 'warn' : 'bad', doubt);
     if (ended) return because(finished(ended), ended);
-    // Only its verdict says that a cluster is healthy: Ready leaves out its backups and its other resources.
-    if (!ready || resource.kind === 'ElasticCluster') return {tone: 'unknown', text: 'No status yet'};
+    if (!ready) return {tone: 'unknown', text: 'No status yet'};
     const backup = condition(resource, 'Protected');
-    if (backup && backup.status !== 'True') return because(isFirstRun(resource, backup) || backup.reason === 'Suspended' ? 'warn' : 'bad', backup);
+    if (backup && backup.status !== 'True') {
+        // What prevents the next run says more than the last one.
+        const cause = ready.status === 'False' && !REQUESTED.has(ready.reason) ? ready : backup;
+        return because(isFirstRun(resource, backup) || backup.reason === 'Suspended' ? 'warn' : 'bad', cause);
+    }
     if (REQUESTED.has(ready.reason)) return because('idle', ready);
     if (changing?.reason === 'Paused') return because('idle', changing);
     if (PASSING.has(ready.reason)) return because('busy', ready);
@@ -110,6 +116,9 @@ export function state(resource) {
     if (changing?.status === 'True') return because('busy', changing, 'Changing');
     return because('good', ready, 'Ready');
 }
+
+/** A schedule that is not ready takes no snapshot at that time. */
+export const nextRun = schedule => (condition(schedule, 'Ready')?.status === 'False' ? undefined : schedule.status?.nextRun);
 
 /** A new schedule protects nothing yet, but nothing has failed. */
 const isFirstRun = ({status}, {reason}) => reason === 'NoRunYet' || (reason === 'RunUnderWay' && !status.lastFailure && !status.lastMissed);

@@ -22,7 +22,7 @@ export function bytes(value) {
     return `${(value / 1024 ** unit).toLocaleString('en', {maximumSignificantDigits: 3})} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'][unit]}`;
 }
 
-function span(milliseconds) {
+export function span(milliseconds) {
     const count = (length, name) => `${Math.floor(milliseconds / length)} ${name}`;
     if (milliseconds < MINUTE) return count(1000, 's');
     if (milliseconds < 2 * HOUR) return count(MINUTE, 'min');

@@ -12,6 +12,7 @@ const SAME = 60_000;
 
 const fromEvent = ({type, reason, message, count, series, lastTimestamp, eventTime, metadata, involvedObject: {kind, namespace, name}}) => ({
     time: series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp,
+    order: Number(metadata.resourceVersion),
     tone: type === 'Warning' ? 'warn' : 'event',
     heading: reason,
     count: series?.count ?? count,
@@ -24,6 +25,7 @@ const fromEvent = ({type, reason, message, count, series, lastTimestamp, eventTi
  */
 const fromConditions = resource => (resource.status?.conditions ?? []).map(condition => ({
     time: condition.lastTransitionTime,
+    order: 0,
     ...(condition.type === 'Succeeded' && condition.status !== 'Unknown'
         ? {tone: toneOf(resource, condition), heading: condition.reason, message: condition.message}
         : {tone: 'event', heading: `${condition.type} became ${condition.status}`}),
@@ -40,7 +42,8 @@ export function timeline(resources, events, said) {
     const times = Map.groupBy(written, key);
     const changes = resources.flatMap(fromConditions)
         .filter(change => !times.get(key(change))?.some(({time}) => Math.abs(Date.parse(time) - Date.parse(change.time)) < SAME));
-    const entries = [...written, ...changes].sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, MOST);
+    // Times have whole seconds. Within one, a later event has a higher resourceVersion.
+    const entries = [...written, ...changes].sort((a, b) => Date.parse(b.time) - Date.parse(a.time) || b.order - a.order).slice(0, MOST);
     const without = !events && h('p', {class: 'notice'}, 'You have no permission to read events here. These are only the last changes of conditions.');
     return [without, [...Map.groupBy(entries, ({time}) => date(time))].map(([day, all]) => [
         h('h3', {class: 'day'}, day),

@@ -1,12 +1,10 @@
 // The top of a cluster's page: the verdict of the operator, the problems behind it, and the running work.
-import {command, completed} from './commands.js';
+import {command} from './commands.js';
 import {h, icon} from './dom.js';
 import {advice, message as readable, overlap, paragraph, toDo, unshortened} from './messages.js';
 import {card, reference, workBar} from './parts.js';
-import {condition, isOutdated, problems, state, verdictState, workOfVerdict} from './state.js';
+import {condition, problems, state, trustedVerdict, workOfVerdict} from './state.js';
 import {words} from './text.js';
-
-export const NOT_READ = 'The operator has not read the last change of the spec. If this does not change within a minute, check that the operator runs.';
 
 /** What the cluster reports about itself. The verdict and the table of nodes replace the conditions for a planned change. */
 function concerns(cluster) {
@@ -24,22 +22,21 @@ const explained = (cluster, found, said) => [
 
 export function verdictOf(cluster, said) {
     const {namespace} = cluster.metadata;
-    const {verdict} = cluster.status ?? {};
-    const known = state(cluster);
-    const cause = causeOf(cluster) ?? known.condition?.message;
+    const {tone, text, verdict} = state(cluster);
+    const others = cluster.status?.verdict?.problems ?? [];
+    const cause = (trustedVerdict(cluster) && causeOf(cluster)) || verdict.cause;
     const work = workOfVerdict(cluster);
-    const earlier = verdict && !known.verdict && verdictState(verdict);
-    return h('section', {class: `verdict ${known.tone}`, 'aria-label': 'Verdict'},
-        icon(known.tone),
+    return h('section', {class: `verdict ${tone}`, 'aria-label': 'Verdict'},
+        icon(tone),
         h('div', {},
-            h('h2', {}, known.text),
-            isOutdated(cluster) && h('p', {}, NOT_READ),
-            earlier && h('h3', {}, `The last verdict: ${earlier.text}`),
-            cause && h('p', {class: 'cause'}, withResource(said.rest(cause), namespace, verdict?.problems)),
+            h('h2', {}, text),
+            cause && h('p', {class: 'cause'}, withResource(said.rest(cause), namespace, others)),
+            verdict.last && h('p', {class: 'muted'}, `The last verdict: ${verdict.last}`),
             work && workBar(work),
             concerns(cluster).filter(found => overlap(cause, found.message)).map(found => explained(cluster, found, said)),
-            known.verdict?.command && nextStep(verdict.command, namespace, said),
-            resourceProblems(verdict?.problems ?? [], namespace, said)));
+            verdict.command && !said.has(trustedVerdict(cluster)?.command ?? verdict.command)
+                && h('p', {class: 'next'}, h('b', {}, 'Next step: '), command(verdict.command)),
+            resourceProblems(others, namespace, said)));
 }
 
 /** The cause has one line. If another field has the whole message, the page shows that in its place. */
@@ -54,12 +51,6 @@ function withResource(cause, namespace, all = []) {
     if (!resource) return readable(cause, namespace);
     const itsNamespace = all.find(problem => problem.resource === resource)?.namespace ?? namespace;
     return [reference(itsNamespace, resource), ': ', readable(rest, itsNamespace)];
-}
-
-function nextStep(text, namespace, said) {
-    if (said.has(text)) return undefined;
-    const line = completed(text, namespace);
-    return h('p', {class: 'next'}, h('b', {}, 'Next step: '), line ? command(line) : h('code', {}, text));
 }
 
 /** Resources with the same message share one entry. */

@@ -14,12 +14,48 @@ class BackupHistoryTest extends InBrowser {
     void threeSnapshotsHaveTheirCountsAndCanBeClicked() throws IOException {
         openCluster("restoring");
         assertThat(each(".chart .count", "e.textContent")).containsExactly("1.8K", "2K", "1");
-        assertThat(text(".run")).contains("after-the-release", "1 document");
+        assertThat(text(".run"))
+                .contains("after-the-release", "1 document", "Far fewer documents than before-the-release");
+        assertThat(text(".loss")).containsPattern("Data shrank\\s+before-the-release");
 
         clickAt(
                 "const {x, y} = document.querySelectorAll('.chart .dot')[1].getBoundingClientRect(); return {x, y: y + 20}");
         assertThat(text(".run")).contains("before-the-release", "08:50", "2,001 documents");
         assertNoErrorsOrExternalRequests();
+    }
+
+    @Test
+    void thePictureShowsWhichSnapshotsHaveDocumentsOfAnIndex() throws IOException {
+        openCluster("restoring");
+        enterIndex("orders");
+        assertThat(each(".chart .count", "e.textContent")).containsExactly("1.5K", "1.5K", "0");
+        assertThat(text(".run .badge.warn")).isEqualTo("No documents of orders");
+        click("[data-move=earlier]");
+        assertThat(text(".which")).contains("before-the-release", "Completed", "1,500 documents");
+        browser.evaluate("document.getElementById('history').scrollIntoView()");
+        pictures("one-index");
+
+        // logs is a data stream. The index closed was not counted in the first snapshot, which is no count of zero.
+        Map.of(
+                        "logs", List.of("300", "501", "1"),
+                        "orders, log*", List.of("1.8K", "2K", "1"),
+                        "* -orders -closed", List.of("300", "501", "1"),
+                        "closed", List.of("0", "0"),
+                        "order", List.of("0", "0", "0"))
+                .forEach((names, expected) -> {
+                    enterIndex(names);
+                    assertThat(each(".chart .count", "e.textContent")).as(names).isEqualTo(expected);
+                });
+        assertNoErrorsOrExternalRequests();
+
+        go("elasticclusters/on-call/stuck", "by-hand");
+        assertThat(each("#index", "e.value")).containsExactly("");
+    }
+
+    private void enterIndex(String names) {
+        browser.evaluate("document.getElementById('index').select()");
+        browser.type(names);
+        browser.await("not read yet", false);
     }
 
     @Test

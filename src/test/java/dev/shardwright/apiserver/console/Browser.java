@@ -34,6 +34,9 @@ final class Browser implements AutoCloseable {
     private static final List<String> PROGRAMS =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome");
 
+    /** The browser itself acts on a key only if it has its code. */
+    private static final Map<String, Integer> CODES = Map.of("Tab", 9, "Enter", 13);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -145,7 +148,17 @@ final class Browser implements AutoCloseable {
     /** Presses a key that produces a character, or a named key such as Escape. */
     void press(String key) {
         String text = key.equals("Enter") ? "\r" : key.length() == 1 ? key : "";
-        send("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", text));
+        send(
+                "Input.dispatchKeyEvent",
+                Map.of(
+                        "type",
+                        "keyDown",
+                        "key",
+                        key,
+                        "text",
+                        text,
+                        "windowsVirtualKeyCode",
+                        CODES.getOrDefault(key, 0)));
         send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
     }
 

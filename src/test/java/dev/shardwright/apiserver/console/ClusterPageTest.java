@@ -65,7 +65,7 @@ class ClusterPageTest extends InBrowser {
     @Test
     void withoutAVerdictNoClusterIsCalledHealthy() throws IOException {
         openCluster("earlier");
-        assertThat(text(".verdict.unknown")).contains("No status yet");
+        assertThat(text(".verdict.unknown")).contains("Unknown", "the status has no verdict");
         assertThat(each("th", "e.innerText")).doesNotContain("Roles", "Disk", "Restarts");
         assertNoErrorsOrExternalRequests();
     }
@@ -73,13 +73,7 @@ class ClusterPageTest extends InBrowser {
     @Test
     void aVerdictOnAnEarlierSpecIsShownAsThat() throws IOException {
         String namespace = SERVER.newNamespace();
-        Fleet.create("""
-                apiVersion: shardwright.dev/v1alpha1
-                kind: ElasticCluster
-                metadata: {name: es, namespace: %s}
-                spec: {version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]}
-                status: {observedGeneration: 1, verdict: {state: Healthy, cause: all is well}}
-                """.formatted(namespace));
+        Fleet.createCluster(namespace, "es", "{state: Healthy, cause: all is well}");
         browser.open(console("es", "-n", namespace));
         browser.await("Conditions");
         assertThat(text(".verdict.good")).contains("Healthy").doesNotContain("not read");
@@ -87,7 +81,7 @@ class ClusterPageTest extends InBrowser {
         SERVER.kubectl(
                 "patch", "esc", "es", "-n", namespace, "--type=merge", "-p", "{\"spec\": {\"hibernate\": true}}");
         refresh();
-        browser.await("Change not read yet");
+        browser.await("has not read the last change of the spec");
         assertThat(text(".verdict.unknown")).contains("The last verdict: Healthy", "all is well");
     }
 
@@ -146,6 +140,7 @@ class ClusterPageTest extends InBrowser {
                 .containsPattern("07:30\\s+Stalled became False")
                 .doesNotContain("ActionRecommended", "recovery");
         assertThat(each(".timeline .icon.good", "e.tagName")).isEmpty();
+        assertThat(text(".timeline")).as("events of one second").containsSubsequence("Third", "Second", "First");
 
         go("timeline", "Snapshot in on-call");
         assertThat(browser.text())

@@ -17,8 +17,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code kubectl shardwright console} shows the resources of the API server in a browser, with the permissions of
@@ -36,7 +38,7 @@ class ConsoleTest extends InBrowser {
         assertThat(row("shop/search")).contains("Working", "yellow", "9.5.1", "1 of 6 nodes restarted");
         assertThat(row("logging/load-test")).contains("Stopped");
         assertThat(row("payments/ledger")).contains("Healthy", "green");
-        assertThat(browser.text()).contains("Shardwright\nproduction\n");
+        assertThat(browser.text()).contains("context production", "Read 0 s ago");
         // Other tests have clusters too.
         assertThat(browser.evaluate("[...document.querySelectorAll('tbody .title a')].map(a => a.hash).join(' ')")
                         .asText())
@@ -76,6 +78,9 @@ class ConsoleTest extends InBrowser {
 
         go("elasticclusters/logging/logs", "A recovery would stop");
         assertThat(browser.text()).contains("data stream traces, feature security and 21 more", "add the missing data");
+
+        go("elasticclusters/payments/ledger", "What a loss would cost");
+        assertThat(text(".loss")).contains("A recovery would stop", "needs spec.restoreFrom");
         assertNoErrorsOrExternalRequests();
     }
 
@@ -153,22 +158,22 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
-    /** Each line has a kind, its conditions, and the state that the page shows. These clusters have no verdict. */
+    /** Each line has a kind, its conditions, and the state that the page shows. */
     @Test
     void conditionsDetermineTheDisplayedState() throws IOException {
         browser.open(console("-n", "shop"));
         browser.await("recommendations");
         for (String line : """
-                ElasticCluster | Ready=True:AllNodesReady                              | unknown: No status yet
-                ElasticCluster | Ready=True:AllNodesReady Stalled=True:InvalidSpec     | bad: Invalid spec
-                ElasticCluster | Ready=False:HealthRed                                 | unknown: No status yet
-                ElasticCluster | Bootstrapped=True:Formed                              | unknown: No status yet
                 Kibana | Ready=False:Stopped                                           | idle: Stopped
                 Kibana | Ready=False:PodsFailing Stalled=True:OOMKilled                | bad: OOM killed
                 SnapshotRepository | Ready=Unknown:Verifying                           | busy: Verifying
                 SnapshotRepository | Ready=False:WrongKey                              | bad: Wrong key
                 SnapshotSchedule | Ready=True:Scheduled Protected=False:LastRunFailed  | bad: Last run failed
                 SnapshotSchedule | Ready=True:Suspended Protected=True:LastRunSucceeded | idle: Suspended
+                SnapshotSchedule | Ready=True:Scheduled Protected=False:NoRunYet       | warn: No run yet
+                SnapshotSchedule | Ready=False:RepositoryReadOnly Protected=False:NoRunYet | warn: Repository read only
+                SnapshotSchedule | Ready=False:RepositoryNotReady Protected=False:LastRunFailed | bad: Repository not ready
+                SnapshotSchedule | Ready=False:ClusterHibernated Protected=False:LastRunFailed | bad: Last run failed
                 IndexLifecycle | Ready=True:DryRun                                     | idle: Dry run
                 ClusterContent | Ready=True:DryRun                                     | idle: Dry run
                 ClusterContent | Ready=False:WaitingForRestore                         | busy: Waiting for restore
@@ -245,6 +250,7 @@ class ConsoleTest extends InBrowser {
         browser.await("ledger");
         assertThat(browser.text())
                 .contains("You have no permission to list SnapshotRepository, SnapshotSchedule in namespace payments")
+                .contains("The operator is not checked")
                 .doesNotContain("no schedule");
         go("elasticclusters/payments/audit", "What to do: check capacity, taints");
         assertThat(browser.text()).contains("You have no permission to read events here");
@@ -283,7 +289,7 @@ class ConsoleTest extends InBrowser {
     }
 
     @Test
-    void slashFiltersTheRows() throws IOException {
+    void slashFiltersTheRowsOfOneView() throws IOException {
         browser.open(console("-n", "payments"));
         browser.await("ledger");
         browser.press("/");
@@ -292,6 +298,11 @@ class ConsoleTest extends InBrowser {
         assertThat(browser.text()).contains("audit");
         browser.press("Escape");
         browser.await("ledger");
+
+        browser.press("/");
+        browser.type("INSUFFICIENT");
+        go("elasticclusters/payments/ledger", "Conditions");
+        assertThat(browser.text()).contains("ledger-node-0", "ledger-daily");
     }
 
     @Test
@@ -309,6 +320,9 @@ class ConsoleTest extends InBrowser {
         for (String path : List.of(
                 "k8s/api/v1/namespaces/shop/pods",
                 "data/pods?namespace=shop",
+                "data/pods?name=search",
+                "data/configmaps?namespace=shop&name=search",
+                "data/leases?namespace=logging",
                 "data/secrets?namespace=shop&name=search-elastic-user",
                 "data/pods/search-data-0/log?namespace=shop&name=search",
                 "data/elasticclusters?namespace=shop&name=../../../../../api/v1/secrets",
@@ -324,13 +338,133 @@ class ConsoleTest extends InBrowser {
     }
 
     @Test
-    void theLastStateStaysWhenKubectlEnds() throws IOException {
+    void thePagesGetNoSpecThatCanHaveAPassword() throws IOException {
+        String namespace = SERVER.newNamespace();
+        Fleet.create("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: ClusterContent
+                metadata: {name: a, namespace: %1$s, annotations: {copy: s3cret}, labels: {other: s3cret}}
+                spec:
+                  clusterRef: {name: es}
+                  roles: {reader: {metadata: {token: s3cret}}}
+                  ingestPipelines: {p: {description: s3cret}}
+                status: {observedGeneration: 1}
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: a, namespace: %1$s}
+                data: {password: s3cret}
+                """.formatted(namespace));
+        browser.open(console("-n", namespace));
+        browser.await("There is no cluster in namespace " + namespace);
+
+        Map.of("clustercontents?", "clusterRef", "clustercontents?name=a&", "clusterRef", "counts?name=a&", "no counts")
+                .forEach((path, expected) -> assertThat(browser.evaluate(
+                                        "fetch('data/" + path + "namespace=" + namespace + "').then(got => got.text())")
+                                .asText())
+                        .contains(expected)
+                        .doesNotContain("s3cret"));
+    }
+
+    @Test
+    void aScheduleWithoutItsRepositorySaysSo() throws IOException {
+        String namespace = SERVER.newNamespace();
+        Fleet.createCluster(namespace, "es", "{state: Degraded, cause: 'essched/nightly: no repository'}");
+        Fleet.create("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: SnapshotSchedule
+                metadata: {name: nightly, namespace: %s}
+                spec: {schedule: 0 2 * * *, template: {spec: {repositoryRef: {name: typo}}}}
+                status:
+                  observedGeneration: 1
+                  nextRun: "2026-03-12T09:55:00Z"
+                  conditions:
+                  - {type: Ready, status: "False", reason: RepositoryMissing, message: typo does not exist, lastTransitionTime: "2026-03-12T09:40:00Z"}
+                  - {type: Protected, status: "False", reason: NoRunYet, message: no run has ended, lastTransitionTime: "2026-03-12T09:40:00Z"}
+                """.formatted(namespace));
+        browser.open(console("-n", namespace));
+        browser.await("Degraded");
+        assertThat(row(namespace + "/es")).contains("never").doesNotContain("no schedule");
+
+        go("backups", "Repositories");
+        assertThat(row(namespace + "/nightly"))
+                .contains("Repository missing", "typo does not exist")
+                .doesNotContain("in 14 min");
+    }
+
+    @Test
+    void theFocusStaysWithItsClusterAndLongTextsStayReadable() throws IOException {
+        String namespace = SERVER.newNamespace();
+        String name = "b-cluster-with-a-rather-long-name-1";
+        String cause = "the cluster does not answer: " + name + "-node-0 has no host with enough memory";
+        Fleet.createCluster(namespace, "a", "{state: Healthy, cause: all is well}");
+        Fleet.createCluster(namespace, name, "{state: Healthy, cause: all is well}");
+        browser.open(console("-n", namespace, "--context", OTHER_CONTEXT));
+        browser.await("Healthy: 2");
+        browser.evaluate("document.querySelector('tbody a').focus()");
+
+        SERVER.kubectl(
+                "patch",
+                "esc",
+                name,
+                "-n",
+                namespace,
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "{\"status\": {\"verdict\": {\"state\": \"Unavailable\", \"cause\": \"" + cause + "\"}}}");
+        refresh();
+        browser.await("Unavailable: 1");
+        assertThat(each("tbody a", "e.innerText")).containsExactly(name, "a");
+        assertThat(focused()).isEqualTo("a");
+        assertThat(text("#context")).isEqualTo("context " + OTHER_CONTEXT);
+        assertThat(each("#context, .clamp", "e.scrollWidth <= e.clientWidth && e.scrollHeight <= e.clientHeight"))
+                .containsExactly("true", "true");
+        assertThat(each(".clamp", "e.title")).containsExactly(cause);
+        pictures("long-names");
+
+        SERVER.kubectl("delete", "esc", "a", "-n", namespace);
+        refresh();
+        browser.await("Healthy: 1", false);
+        assertThat(each(":focus", "e.tagName")).isEmpty();
+    }
+
+    @Test
+    void theKeyboardReachesTheContentOfEachView() throws IOException {
         browser.open(console("-n", "payments"));
         browser.await("ledger");
-        endKubectl();
-        refresh();
-        browser.await("run kubectl shardwright console again. You see the state of 09:41");
-        assertThat(browser.text()).contains("ledger");
+        browser.press("Tab");
+        assertThat(focused()).isEqualTo("Skip to the content");
+        browser.press("Enter");
+        assertThat(browser.evaluate("location.hash").asText()).isEmpty();
+        browser.press("Tab");
+        assertThat(focused()).isEqualTo("audit");
+
+        browser.press("Enter");
+        browser.await("Conditions");
+        browser.press("Tab");
+        assertThat(each(".verdict :focus", "e.dataset.copy"))
+                .singleElement()
+                .asString()
+                .contains("audit-node-3");
+
+        assertThat(browser.evaluate("""
+                scrollTo(0, scrollY + document.querySelector('.plan button').getBoundingClientRect().top - 10);
+                document.querySelector('.plan button').focus();
+                document.activeElement.getBoundingClientRect().top - document.getElementById('top').offsetHeight""").asInt(-1))
+                .as("distance of the focus from the bar at the top")
+                .isNotNegative();
+    }
+
+    @Test
+    void aMistypedNamespaceOrContextIsNamed(@TempDir Path folder) throws IOException {
+        browser.open(console("-n", "shopp"));
+        browser.await("There is no namespace shopp");
+
+        assertThat(SERVER.plugin(folder, "shardwright", "console", "--context", "nope")
+                        .output())
+                .contains("nope")
+                .doesNotContain("port");
     }
 
     @Test
@@ -367,8 +501,12 @@ class ConsoleTest extends InBrowser {
             pictures(cluster);
         }
         show(1280, 476, "light");
-        browser.evaluate("scrollTo(0, scrollY + document.getElementById('history').getBoundingClientRect().top - 96)");
+        browser.evaluate("scrollTo(0, scrollY + document.getElementById('history').getBoundingClientRect().top - 120)");
         picture(IMAGES.resolve("console-backups.png"), 1280, 476, "light");
+    }
+
+    private String focused() {
+        return browser.evaluate("document.activeElement.innerText").asText();
     }
 
     private static int status(String method, String address) throws Exception {

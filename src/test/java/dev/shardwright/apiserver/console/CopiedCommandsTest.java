@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that the console offers for copying. */
 class CopiedCommandsTest extends InBrowser {
-    private static final String HERE = " -n on-call --context production";
+    private static final String HERE = " -n on-call --context=production";
 
     @Test
     void commandsHaveTheNamesTheNamespaceAndTheContext() throws IOException {
@@ -36,17 +38,22 @@ class CopiedCommandsTest extends InBrowser {
         browser.press("Enter");
         browser.await("Copied");
         assertThat(browser.evaluate("navigator.clipboard.readText()").asText())
-                .isEqualTo("kubectl shardwright why red" + HERE);
+                .isEqualTo(text(".verdict .next code"))
+                .contains("why red", "-n on-call", "--context=production");
         assertNoErrorsOrExternalRequests();
     }
 
-    @Test
-    void aPastedCommandReachesTheSameKubernetesAsThePage(@TempDir Path other) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPastedCommandReachesTheSameKubernetesAsThePage(boolean isOption, @TempDir Path other) throws IOException {
         Fleet.createAllStates();
         Path file = Files.writeString(
                 other.resolve("Ann's config"),
                 SERVER.kubectl("config", "view", "--raw").output());
-        browser.open(console("stuck", "-n", "on-call", "--kubeconfig", file.toString()));
+        browser.open(
+                isOption
+                        ? console("stuck", "-n", "on-call", "--kubeconfig", file.toString())
+                        : consoleWith(file.toString(), "stuck", "-n", "on-call"));
         browser.await("Conditions");
 
         ProcessBuilder shell = SERVER.pluginCommand(other).command("bash", "-c", text(".verdict .next code"));
@@ -63,22 +70,22 @@ class CopiedCommandsTest extends InBrowser {
     void aStoppedClusterOffersOnlyWhatWorks() throws IOException {
         browser.open(console("load-test", "-n", "logging"));
         browser.await("Conditions");
-        assertThat(offered())
+        assertThat(each(".commands [data-copy]", "e.dataset.copy"))
                 .containsOnly(
-                        "kubectl shardwright start load-test -n logging --context production",
-                        "kubectl shardwright why load-test -n logging --context production");
+                        "kubectl shardwright start load-test -n logging --context=production",
+                        "kubectl shardwright why load-test -n logging --context=production");
     }
 
     @Test
-    void aRestoreNamesOnlyASnapshotThatTheUserHasChosen() throws IOException {
+    void aRestoreWorksForAnExistingIndexAndNamesOnlyASnapshotThatTheUserHasChosen() throws IOException {
         openCluster("restoring");
         browser.evaluate("document.getElementById('index').focus()");
-        browser.type("orders*");
-        assertThat(offered()).contains("kubectl shardwright restore restoring 'orders*'" + HERE);
+        browser.type("--yes orders* users");
+        String restore = "kubectl shardwright restore restoring 'orders*,users' ";
+        assertThat(offered()).contains(restore + "--replace" + HERE, restore + "--to 'restored-*'" + HERE);
 
         click("[data-move=earlier]");
-        assertThat(offered())
-                .contains("kubectl shardwright restore restoring 'orders*' --snapshot before-the-release" + HERE);
+        assertThat(offered()).contains(restore + "--snapshot before-the-release --replace" + HERE);
     }
 
     @Test
@@ -123,7 +130,7 @@ class CopiedCommandsTest extends InBrowser {
                     import('./messages.js').then(({paragraph}) => paragraph(%s, 'shop').querySelector('[data-copy]')?.dataset.copy ?? '')
                     """.formatted(new TextNode(parts[0]))).asText())
                     .as(line)
-                    .isEqualTo(parts[1].isEmpty() ? "" : parts[1] + " --context production");
+                    .isEqualTo(parts[1].isEmpty() ? "" : parts[1] + " --context=production");
         }
     }
 

@@ -3,13 +3,18 @@ package dev.shardwright.apiserver.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.cli.kubectl.OperatorLeases;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +33,8 @@ final class Fleet {
             return;
         }
         create(resource("fleet.yaml"));
+        // The newest Lease counts, and other tests leave earlier ones.
+        operatorSeenAt("logging", Instant.now().plus(Duration.ofDays(1)));
         for (String pool : List.of("data", "master")) {
             for (int i = 0; i < 3; i++) {
                 createNode("search-" + pool + "-" + i, "worker-" + (2 * i + (pool.equals("data") ? 1 : 2)), pool);
@@ -40,6 +47,31 @@ final class Fleet {
         if (CREATED.add("on-call.yaml")) {
             create(resource("on-call.yaml"));
         }
+    }
+
+    /** Creates or renews the Lease of an operator. */
+    static void operatorSeenAt(String namespace, Instant time) {
+        SERVER.client()
+                .resource(new LeaseBuilder()
+                        .withNewMetadata()
+                        .withName(OperatorLeases.NAME)
+                        .withNamespace(namespace)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withRenewTime(time.atZone(ZoneOffset.UTC))
+                        .endSpec()
+                        .build())
+                .serverSideApply();
+    }
+
+    static void createCluster(String namespace, String name, String verdict) {
+        create("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: ElasticCluster
+                metadata: {name: %s, namespace: %s}
+                spec: {version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]}
+                status: {observedGeneration: 1, verdict: %s}
+                """.formatted(name, namespace, verdict));
     }
 
     static String resource(String name) throws IOException {

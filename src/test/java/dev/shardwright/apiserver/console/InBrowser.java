@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.plugin.PluginRun;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -41,6 +44,9 @@ abstract class InBrowser {
             "{namespace: 'on-call', schedule: 'often', repository: 'year', count: 2000, hours: 4,"
                     + " drillEvery: 42, documents: 9100000, shrunken: 700, failed: [300, 301, 302, 1201]}";
 
+    /** It leads to the same API server as the current context, which is production. */
+    static final String OTHER_CONTEXT = "arn:aws:eks:eu-central-1:111122223333:cluster/shop-staging";
+
     private static final Instant NOW = Instant.parse("2026-03-12T09:41:00Z");
 
     private final List<CompletableFuture<Void>> consoles = new ArrayList<>();
@@ -55,8 +61,13 @@ abstract class InBrowser {
     void start(@TempDir Path profile) throws IOException {
         Fleet.createAllKinds();
         kubeconfig = profile.resolve("kubeconfig");
-        Files.writeString(
-                kubeconfig, SERVER.kubectl("config", "view", "--raw").output().replace("kubeapitest", "production"));
+        ObjectNode config = (ObjectNode) new JsonMapper()
+                .readTree(SERVER.kubectl("config", "view", "--raw", "--minify", "-o", "json")
+                        .output()
+                        .replace("kubeapitest", "production"));
+        ObjectNode context = config.at("/contexts/0").deepCopy();
+        config.withArray("contexts").add(context.put("name", OTHER_CONTEXT));
+        Files.writeString(kubeconfig, config.toString());
         browser = new Browser(profile);
         browser.send("Emulation.setTimezoneOverride", Map.of("timezoneId", "UTC"));
         browser.send(
@@ -108,7 +119,13 @@ abstract class InBrowser {
     }
 
     void go(String view, String text) {
-        browser.evaluate("location.hash = '#/" + view + "'");
+        // The view before can have the same text.
+        browser.evaluate("""
+                new Promise(done => {
+                    if (location.hash === '#/%1$s') done();
+                    addEventListener('hashchange', () => done(), {once: true});
+                    location.hash = '#/%1$s';
+                })""".formatted(view));
         browser.await(text);
     }
 
@@ -141,10 +158,16 @@ abstract class InBrowser {
 
     /** Starts the console, and returns the address that it prints. */
     String console(String... arguments) throws IOException {
+        // With a list of files, the commands of the page name none, and so are the same in each run.
+        return consoleWith(kubeconfig + File.pathSeparator + kubeconfig, arguments);
+    }
+
+    /** The same with this value of KUBECONFIG. */
+    String consoleWith(String files, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("shardwright", "console"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = SERVER.pluginCommand(folder, command.toArray(String[]::new));
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        builder.environment().put("KUBECONFIG", files);
         builder.environment().keySet().removeAll(List.of("DISPLAY", "WAYLAND_DISPLAY"));
         Pipe pipe = Pipe.open();
         consoles.add(CompletableFuture.runAsync(
