@@ -127,7 +127,7 @@ function restore(run) {
     const line = (...how) => command(plugin(namespace, 'restore', name, indexNames(shown.index).join() || 'INDEX', ...from, ...how));
     const source = isChosen ? 'this snapshot' : 'its newest snapshot';
     return h('dl', {class: 'commands restore'},
-        h('div', {}, h('dt', {}, `Restore from ${source}. An existing index is kept as a copy, and refuses writes meanwhile`), h('dd', {}, line('--replace'))),
+        h('div', {}, h('dt', {}, `Restore from ${source}. An existing index is replaced, and kept as a copy. It refuses writes meanwhile`), h('dd', {}, line('--replace'))),
         h('div', {}, h('dt', {}, 'Or restore under another name'), h('dd', {}, line('--to', 'restored-*'))));
 }
 

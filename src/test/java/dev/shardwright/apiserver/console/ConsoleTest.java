@@ -446,7 +446,7 @@ class ConsoleTest extends InBrowser {
         assertThat(each(".verdict :focus", "e.dataset.copy"))
                 .singleElement()
                 .asString()
-                .contains("audit-node-3");
+                .contains("kubectl describe pod");
 
         assertThat(browser.evaluate("""
                 scrollTo(0, scrollY + document.querySelector('.plan button').getBoundingClientRect().top - 10);
@@ -472,12 +472,12 @@ class ConsoleTest extends InBrowser {
         // Other tests have clusters too. For the documentation images, this test runs alone.
         browser.open(IS_WRITING ? console("-A") : console("-n", "shop"));
         browser.await("recommendations");
-        picture(IMAGES.resolve("console.png"), 1280, 604, "light");
+        picture(IMAGES.resolve("console.png"), 1280, 664, "light");
         picture(SCREENSHOTS.resolve("clusters-dark.png"), 1280, 560, "dark");
         picture(SCREENSHOTS.resolve("clusters-medium.png"), 900, 700, "light");
         picture(SCREENSHOTS.resolve("clusters-narrow.png"), 390, 844, "light");
         go("elasticclusters/shop/search", "data-search-old-0");
-        picture(IMAGES.resolve("console-cluster.png"), 1280, 880, "light");
+        picture(IMAGES.resolve("console-cluster.png"), 1280, 906, "light");
         picture(SCREENSHOTS.resolve("cluster-narrow.png"), 390, 844, "dark");
         go("backups", "Repositories");
         pictures("backups");
@@ -500,9 +500,9 @@ class ConsoleTest extends InBrowser {
             go("elasticclusters/on-call/" + cluster, cluster + "-node-0");
             pictures(cluster);
         }
-        show(1280, 476, "light");
+        show(1280, 560, "light");
         browser.evaluate("scrollTo(0, scrollY + document.getElementById('history').getBoundingClientRect().top - 120)");
-        picture(IMAGES.resolve("console-backups.png"), 1280, 476, "light");
+        picture(IMAGES.resolve("console-backups.png"), 1280, 560, "light");
     }
 
     private String focused() {

@@ -83,10 +83,10 @@ class OutdatedDataTest extends InBrowser {
         browser.await("ledger");
         browser.evaluate("""
                 const later = setTimeout;
-                globalThis.pause = new Promise(done => globalThis.setTimeout = (work, time, ...rest) => {
-                    if (work.name === 'refresh') done(time);
+                void (globalThis.afterRead = new Promise(done => globalThis.setTimeout = (work, time, ...rest) => {
+                    if (work.name === 'refresh') done(`${document.getElementById('read').innerText}, the next in ${time} ms`);
                     return later(work, time, ...rest);
-                });""");
+                }));""");
         holdRequests();
         try {
             refresh();
@@ -96,8 +96,7 @@ class OutdatedDataTest extends InBrowser {
             releaseRequests();
         }
 
-        assertThat(browser.evaluate("pause").asInt()).isEqualTo(5000);
-        assertThat(text("#read")).isEqualTo("Read 3 s ago");
+        assertThat(browser.evaluate("afterRead").asText()).isEqualTo("Read 3 s ago, the next in 5000 ms");
         assertCurrent();
     }
 
