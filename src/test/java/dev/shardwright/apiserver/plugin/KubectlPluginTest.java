@@ -522,7 +522,7 @@ class KubectlPluginTest {
     void consoleOpensTheBrowserOfADesktopWithoutItsKeyInAnArgument() throws IOException {
         useKubectl("""
                 #!/bin/bash
-                [ "$2" = proxy ] || PATH=${PATH#*:} exec kubectl "$@"
+                [[ $* == *" proxy "* ]] || PATH=${PATH#*:} exec kubectl "$@"
                 echo "Starting to serve on a socket"
                 cat browser >opened
                 """);
