@@ -101,6 +101,7 @@ status:
   health: green
   nodes: 9/9
   verdict: {state: NeedsAction, cause: add the missing data to a SnapshotSchedule, command: kubectl shardwright why logs -n logging}
+  remedies: [{text: kubectl shardwright why logs -n logging, command: [kubectl, shardwright, why, logs, -n, logging]}]
   version: 9.5.3
   conditions:
   - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-02-20T07:30:00Z", message: "all 9 nodes are in the cluster; green: all shards are assigned"}
@@ -129,6 +130,7 @@ status:
   health: unknown
   nodes: 0/3
   verdict: {state: Stopped, cause: "spec.hibernate is true: the nodes are stopped, and their volumes are kept", command: kubectl shardwright start load-test -n logging}
+  remedies: [{text: kubectl shardwright start load-test -n logging, command: [kubectl, shardwright, start, load-test, -n, logging]}]
   conditions:
   - {type: Ready, status: "False", reason: Hibernated, lastTransitionTime: "2026-03-06T17:02:00Z", message: "spec.hibernate is true: the nodes are stopped, and their volumes are kept"}
   - {type: Reconciling, status: "False", reason: Hibernated, lastTransitionTime: "2026-03-06T17:02:00Z", message: "spec.hibernate is true: no node runs until it is false"}
@@ -148,6 +150,7 @@ status:
   health: green
   nodes: 3/4
   verdict: {state: NeedsAction, cause: "audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory", command: kubectl describe pod audit-node-3 -n payments}
+  remedies: [{text: kubectl describe pod audit-node-3 -n payments, command: [kubectl, describe, pod, audit-node-3, -n, payments]}]
   version: 9.5.3
   waitingFor: "NodesUnschedulable: audit-node-3: no Kubernetes node fits: 0/6 nodes are available: 6 Insufficient memory. Add a host, or lower the requests in nodePools[].resources"
   conditions:

@@ -15,13 +15,19 @@ status:
   nodes: 3/3
   verdict:
     state: NeedsAction
-    cause: "essched/nightly: spec.schedule: 0 2 * * has 4 fields, and needs 5. To correct it: kubectl edit essched nightly"
+    cause: "essched/nightly: spec.schedule: 0 2 * * has 4 fields, and needs 5. To correct it: kubectl edit essched nightly -n on-call"
+    message: "spec.schedule: 0 2 * * has 4 fields, and needs 5. To correct it: kubectl edit essched nightly -n on-call"
+    resource: essched/nightly
     command: kubectl shardwright why essched/nightly -n on-call
     problems:
-    - {resource: essched/nightly, reason: InvalidSchedule, message: "spec.schedule: 0 2 * * has 4 fields, and needs 5. To correct it: kubectl edit essched nightly"}
+    - {resource: essched/nightly, reason: InvalidSchedule, message: "spec.schedule: 0 2 * * has 4 fields, and needs 5. To correct it: kubectl edit essched nightly -n on-call"}
     - {resource: esuser/shop, reason: RoleMissing, message: "spec.roles: Elasticsearch does not have order-reader"}
     - {resource: esuser/reports, reason: RoleMissing, message: "spec.roles: Elasticsearch does not have order-reader"}
-    - {resource: esuser/invoices, namespace: payments, reason: SecretTaken, message: "the Secret belongs to another program: see kubectl describe secret invoices"}
+    - {resource: esuser/invoices, namespace: payments, reason: SecretTaken, message: "the Secret belongs to another program: see kubectl describe secret invoices -n payments"}
+  remedies:
+  - {text: kubectl edit essched nightly -n on-call, command: [kubectl, edit, essched, nightly, -n, on-call]}
+  - {text: kubectl shardwright why essched/nightly -n on-call, command: [kubectl, shardwright, why, essched/nightly, -n, on-call]}
+  - {text: kubectl describe secret invoices -n payments, command: [kubectl, describe, secret, invoices, -n, payments]}
   recoveryPoint: {repository: stuck, outcome: Restores, snapshot: by-hand-1f0c22aa, startedAt: "2026-03-12T09:40:23Z"}
   conditions:
   - {type: Ready, status: "True", reason: AllNodesReady, lastTransitionTime: "2026-03-01T08:00:00Z", message: "all 3 nodes are in the cluster; green: all shards are assigned"}
@@ -66,7 +72,7 @@ status:
   version: 9.5.3
   health: yellow
   nodes: 3/3
-  verdict: {state: Working, cause: "esrestore/orders: restoring orders, 28 %"}
+  verdict: {state: Working, cause: "esrestore/orders: restoring orders, 28 %", resource: esrestore/orders, message: "restoring orders, 28 %"}
   work:
   - {resource: esrestore/orders, message: "restoring orders, 28 %", percent: 28}
   - {resource: essnap/waiting, message: taking a snapshot}
@@ -166,16 +172,20 @@ status:
   version: 9.5.3
   health: red
   nodes: 2/3
-  verdict: {state: Unavailable, cause: "some data is not available: red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2", command: kubectl shardwright why red -n on-call}
+  verdict: {state: Unavailable, cause: "some data is not available: red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call", command: kubectl shardwright why red -n on-call}
+  remedies:
+  - {text: kubectl describe pod red-node-2 -n on-call, command: [kubectl, describe, pod, red-node-2, -n, on-call]}
+  - {text: kubectl shardwright why red -n on-call, command: [kubectl, shardwright, why, red, -n, on-call]}
+  - {text: kubectl shardwright backup red -n on-call, command: [kubectl, shardwright, backup, red, -n, on-call]}
   recoveryPoint: {repository: red, outcome: StartsEmpty, action: "take a snapshot: kubectl shardwright backup red -n on-call"}
-  findings: [{check: Nodes, reason: NodesFailing, subject: red-node-2, message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2"}]
+  findings: [{check: Nodes, reason: NodesFailing, subject: red-node-2, message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call"}]
   conditions:
   - {type: Ready, status: "False", reason: HealthRed, lastTransitionTime: "2026-03-12T09:30:00Z", message: "orders[0] has no copy, because red-node-2 is failing; 2 of 3 nodes are in the cluster"}
-  - {type: Stalled, status: "True", reason: NodesFailing, lastTransitionTime: "2026-03-12T09:33:00Z", message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2"}
+  - {type: Stalled, status: "True", reason: NodesFailing, lastTransitionTime: "2026-03-12T09:33:00Z", message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call"}
   plan:
   - {node: red-node-0, roles: [master, data], state: Member, intent: Keep, restarts: 0, diskPercent: 45, master: true}
   - {node: red-node-1, roles: [master, data], state: Member, intent: Keep, restarts: 0, diskPercent: 90, diskWatermark: high}
-  - {node: red-node-2, roles: [master, data], state: Failing, intent: Keep, restarts: 7, message: "Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2"}
+  - {node: red-node-2, roles: [master, data], state: Failing, intent: Keep, restarts: 7, message: "Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call"}
 ---
 apiVersion: shardwright.dev/v1alpha1
 kind: SnapshotRepository

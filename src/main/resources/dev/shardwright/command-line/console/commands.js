@@ -10,28 +10,17 @@ export const quote = word => (/^[\w@%+:,./-][\w@%+:,./=-]*$/.test(word) ? word :
 
 const joined = words => words.map(quote).join(' ');
 
-/** A command line of the kubectl plugin. The namespace can be empty. */
-export const plugin = (namespace, ...words) => joined(['kubectl', 'shardwright', ...words, ...(namespace ? ['-n', namespace] : []), ...OPTIONS]);
-
-/** A word in which the shell expands and runs nothing. Outside of quotes, punctuation at its end belongs to the sentence. */
-const PART = String.raw`[\w@%+=/-]|[:,.]+(?=[\w@%+=/'"-])|'[^'\p{C}]*'|\\'|"[^"$\x60\\!\p{C}]*"`;
-export const COMMAND = `kubectl(?: (?:${PART})+)+`;
-
-const VERBS = new Set(['shardwright', 'get', 'describe', 'logs', 'annotate', 'label', 'patch', 'edit', 'delete', 'taint']);
-const OPTION = /^(-[nolcpA]|--(namespace|previous|overwrite|type|wait|tail|subresource|all|before|to|replace|snapshot|repository|yes|index|watch|dry-run)(=.*)?)$/;
-
-/**
- * A command from a status, with the namespace and the context. Messages quote text of other people, so the result is undefined
- * unless it is one plain call of kubectl, whose options cannot send the user's login to another server.
- */
-export function completed(text, namespace) {
-    if (!new RegExp(`^${COMMAND}$`, 'u').test(text)) return undefined;
-    const words = text.match(new RegExp(`(?:${PART})+`, 'gu')).map(word => word.replace(/['"]/g, ''));
-    const verb = words[words[1] === '-n' ? 3 : 1];
-    if (!VERBS.has(verb) || !words.every(word => !word.startsWith('-') || OPTION.test(word))) return undefined;
-    const hasNamespace = words.some(word => /^(-n|-A|--namespace(=.*)?)$/.test(word));
-    return `${text} ${joined([...(hasNamespace ? [] : ['-n', namespace]), ...OPTIONS])}`.trimEnd();
+/** A list of words as a command line, with the options of the console. What follows -- is no option. */
+export function commandLine(words) {
+    const end = words.includes('--') ? words.indexOf('--') : words.length;
+    return joined(words.toSpliced(end, 0, ...OPTIONS));
 }
+
+/** The same for a command that is quoted already. */
+export const withOptions = quoted => [quoted, ...OPTIONS.map(quote)].join(' ');
+
+/** A command line of the kubectl plugin. The namespace can be empty. */
+export const plugin = (namespace, ...words) => commandLine(['kubectl', 'shardwright', ...words, ...(namespace ? ['-n', namespace] : [])]);
 
 export const copyButton = (line, label) =>
     h('button', {type: 'button', 'data-copy': line, title: `Copy: ${line}`, 'aria-label': `Copy: ${line}`}, icon('copy'), label);

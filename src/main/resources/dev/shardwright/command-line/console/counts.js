@@ -1,5 +1,6 @@
 // The documents of some indices in each snapshot. They are read from the counts that the operator has stored.
 import {counts} from './kubernetes.js';
+import {literal} from './text.js';
 
 const AT_ONCE = 4;
 
@@ -17,7 +18,7 @@ export function indexNames(text) {
 /** The last entry that matches decides. A wildcard at the start matches no name with a dot at its start. */
 function selection(names) {
     const entries = names.map(name => {
-        const pattern = name.replace(/^-/, '').replace(/[\\^$.+?()[\]{}|]/g, '\\$&').replace(/\*+/g, '.*');
+        const pattern = name.replace(/^-/, '').split(/\*+/).map(literal).join('.*');
         return {excludes: name.startsWith('-'), pattern: new RegExp(`^${name.startsWith('*') ? '(?!\\.)' : ''}${pattern}$`)};
     });
     return (...itsNames) => entries.findLast(({pattern}) => itsNames.some(name => name && pattern.test(name)))?.excludes === false;

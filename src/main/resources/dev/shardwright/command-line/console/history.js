@@ -75,7 +75,7 @@ function figure() {
                 button('earlier', 'Earlier', '‹'),
                 button('later', 'Later', '›'),
                 runs.some(hasProblem) && button('laterFailure', 'Later failure', 'Failure ›')),
-            chosen.tone !== 'good' && paragraph(chosen.message, shown.cluster.metadata.namespace),
+            chosen.tone !== 'good' && paragraph(chosen.message, chosen.status),
             canRestore(chosen) && !shown.cluster.spec.hibernate && restore(chosen)));
 }
 

@@ -20,7 +20,7 @@ export function loss(cluster, said) {
 
 const headed = content => h('div', {}, h('h2', {}, 'What a loss would cost'), content);
 
-function cost({spec, metadata: {namespace}}, point, said) {
+function cost({spec, status, metadata: {namespace}}, point, said) {
     const restores = point.outcome === 'Restores' && point.startedAt;
     const headline = restores ? ['The changes of the last ', age(point.startedAt), point.missing && ', and the missing data']
         : (OUTCOMES.get(point.outcome) ?? 'Unknown') + (point.untilNextRun ? ', until the next run' : '');
@@ -38,7 +38,7 @@ function cost({spec, metadata: {namespace}}, point, said) {
             'Newer than the snapshot': listed(point.newer),
             'Unreadable snapshots': listed(point.unreadable),
         }),
-        toDo(said.rest(point.action), namespace),
-        point.message && !said.has(point.message) && h('details', {}, h('summary', {}, 'Details'), paragraph(point.message, namespace)),
+        toDo(said.rest(point.action), status),
+        point.message && !said.has(point.message) && h('details', {}, h('summary', {}, 'Details'), paragraph(point.message, status)),
     ];
 }

@@ -1,23 +1,26 @@
 // The messages of the operator: with links to the manual and commands for copying, and each of them once on a page.
-import {COMMAND, command, completed} from './commands.js';
+import {command, commandLine, quote, withOptions} from './commands.js';
 import {h} from './dom.js';
+import {literal} from './text.js';
 
 /** The same address as in the runbook_url of the alerts. */
 const MANUAL = 'https://github.com/shardwright/shardwright/blob/main/';
+const PAGE = /((?<![\w/.-])docs\/[\w/-]+\.md(?:#[\w-]+)?)/;
 
-const PAGE = String.raw`(?<![\w/.-])docs/[\w/-]+\.md(?:#[\w-]+)?`;
-/** Only a command that is announced and ends its sentence has a known beginning and end. "kubectl drain waits" is none. */
-const ANNOUNCED = String.raw`(?<=^|: |\b(?:[Ss]ee|[Rr]un|with) )${COMMAND}(?:[.,;](?= |$)|$)|\x60${COMMAND}\x60`;
-const SPECIAL = new RegExp(`(${PAGE}|${ANNOUNCED})`, 'u');
+const withLinks = text => text.split(PAGE).map((part, i) => (i % 2 === 0 ? part : h('a', {href: MANUAL + part, target: '_blank', rel: 'noreferrer'}, part)));
 
-export const message = (text, namespace) => text.split(SPECIAL).map((part, i) => {
-    if (i % 2 === 0) return part;
-    if (part.startsWith('docs/')) return h('a', {href: MANUAL + part, target: '_blank', rel: 'noreferrer'}, part);
-    const line = completed(part.replace(/^`|[`.,;]$/g, ''), namespace);
-    return line ? command(line) : part;
-});
+/** `lines` has the command line for each part of the text that is a command. */
+function withCommands(text, lines) {
+    if (!lines.size) return withLinks(text);
+    const longestFirst = [...lines.keys()].sort((a, b) => b.length - a.length);
+    return text.split(new RegExp(`(${longestFirst.map(literal).join('|')})`)).flatMap((part, i) => (i % 2 === 0 ? withLinks(part) : command(lines.get(part))));
+}
 
-export const paragraph = (text, namespace) => Boolean(text) && h('p', {}, message(text, namespace));
+/** A text of the resource with this status. It can quote other people, so only what status.remedies lists is a command. */
+export const message = (text, status) =>
+    withCommands(text, new Map((status?.remedies ?? []).filter(remedy => remedy.text).map(remedy => [remedy.text, commandLine(remedy.command)])));
+
+export const paragraph = (text, status) => Boolean(text) && h('p', {}, message(text, status));
 
 const ADVICE = await fetch('advice.txt').then(answer => answer.text()).then(text => new Map(
     text.split('\n').map(line => line.split('|')).map(([, type, reason, ...help]) => [`${type}|${reason}`, help.join('|')])));
@@ -29,30 +32,24 @@ function names({kind, metadata: {name, namespace}, spec = {}, status = {}}) {
     return {name, namespace, repository, cluster: kind === 'ElasticCluster' ? name : ofSpec ?? status.cluster};
 }
 
-/** What to do about a condition: the table of `kubectl shardwright why`, without the commands that lack a name. */
-export function advice(resource, {type, reason}) {
+const whatToDo = content => h('p', {class: 'advice'}, h('b', {}, 'What to do: '), content);
+
+export const toDo = (text, status) => Boolean(text) && whatToDo(message(text, status));
+
+/** What to do about a condition, without the commands that lack a name. The table is that of `kubectl shardwright why`: it marks commands with backticks. */
+export function advice(resource, {type, reason}, said) {
     const help = ADVICE.get(`${resource.kind === 'ElasticCluster' ? type : resource.kind}|${reason}`);
     if (!help || help.startsWith('no action')) return undefined;
     const known = names(resource);
-    return help.replace(/<(\w+)>/g, (placeholder, word) => known[word] ?? placeholder)
-        .split('. ').filter(sentence => !/kubectl .*<\w+>/.test(sentence)).join('. ');
+    const commandsIn = text => text.split('`').filter((_, i) => i % 2 === 1);
+    const filled = help.replace(/<(\w+)>/g, (placeholder, word) => (known[word] ? quote(known[word]) : placeholder))
+        .split('. ').filter(sentence => !commandsIn(sentence).some(text => /<\w+>/.test(text))).join('. ');
+    const rest = said.rest(filled.replaceAll('`', ''));
+    return Boolean(rest) && whatToDo(withCommands(rest, new Map(commandsIn(filled).map(text => [text, withOptions(text)]))));
 }
-
-export const toDo = (text, namespace) => Boolean(text) && h('p', {class: 'advice'}, h('b', {}, 'What to do: '), message(text, namespace));
 
 const sentences = text => text.split(/(?<=[.;]) /);
 const plain = text => text.toLowerCase().replace(/[.;]$/, '');
-
-/** The operator shortens a message in its middle. This returns it whole if it is one of `sources`, with what was put before it. */
-export function unshortened(text, sources) {
-    const [head, tail] = text.split(' … ');
-    for (const source of sources) {
-        if (tail === undefined || !source?.endsWith(tail)) continue;
-        const start = head.indexOf(source.slice(0, 30));
-        if (start >= 0) return head.slice(0, start) + source;
-    }
-    return text;
-}
 
 /** Whether two messages begin with the same fact. One of them can have a name before it. */
 export function overlap(one, other) {
@@ -66,8 +63,7 @@ export class Said {
 
     /** Whole words only: node-1 is not said by node-12. */
     #contains(sentence) {
-        const literal = plain(sentence).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-        return new RegExp(`(?<![\\w-])${literal}(?![\\w-])`).test(this.#text);
+        return new RegExp(`(?<![\\w-])${literal(plain(sentence))}(?![\\w-])`).test(this.#text);
     }
 
     has(text) {

@@ -13,7 +13,7 @@ export function nodeTable({status, metadata: {namespace, name}}, pods, claims, s
     const waitOf = ({node, message}) => {
         const first = plan.find(other => other.message === message).node;
         if (first !== node) return `the same as ${first}`;
-        return said.has(message) ? 'see above' : readable(message, namespace);
+        return said.has(message) ? 'see above' : readable(message, status);
     };
     const rows = table('Nodes', plan, {
         Node: entry => h('span', {class: 'title'}, badge(nodeTone(entry), entry.node), h('small', {}, pods.find(({Name}) => Name === entry.node)?.Node)),

@@ -1,9 +1,9 @@
 // The page of one resource: what happens now, its facts, and its timeline. A cluster has a page of its own.
 import {clusterPage} from './cluster.js';
-import {command, plugin} from './commands.js';
+import {command, commandLine, plugin} from './commands.js';
 import {h} from './dom.js';
 import {KINDS, SHORT_NAMES, events, resource} from './kubernetes.js';
-import {Said, advice, paragraph, toDo} from './messages.js';
+import {Said, advice, paragraph} from './messages.js';
 import {address, applied, badge, card, clusterOf, conditions, facts, health, lasting, link, nodes, progress, section, stateOf, steps, table} from './parts.js';
 import {isOutdated, nextRun, problems, state, toneOf} from './state.js';
 import {ago, bytes, number, words} from './text.js';
@@ -34,17 +34,16 @@ export async function details(plural, namespace, name) {
 
 /** The same as `kubectl shardwright why`. */
 function happening(found, said) {
-    const {namespace} = found.metadata;
     const all = problems(found);
     const known = state(found);
     return [
         isOutdated(found) && card('unknown', known.text, h('p', {}, NOT_READ)),
         steps(found),
         progress(found),
-        !all.length && known.tone === 'good' && card('good', words(known.condition.reason), paragraph(said.rest(known.condition.message), namespace)),
+        !all.length && known.tone === 'good' && card('good', words(known.condition.reason), paragraph(said.rest(known.condition.message), found.status)),
         all.map(condition => card(toneOf(found, condition), [words(condition.reason), h('small', {}, `${condition.type}: `, lasting(condition))],
-            paragraph(said.rest((condition.type === 'Reconciling' && found.status.waitingFor) || condition.message), namespace),
-            toDo(said.rest(advice(found, condition)), namespace))),
+            paragraph(said.rest((condition.type === 'Reconciling' && found.status.waitingFor) || condition.message), found.status),
+            advice(found, condition, said))),
     ];
 }
 
@@ -127,6 +126,8 @@ const FACTS = {
 
 const PARTS = {
     Restore: ({status}) => ({main: [
+        status?.refusal?.remedies?.length > 0 && section('Remedies', h('dl', {class: 'commands'}, status.refusal.remedies.map(remedy =>
+            h('div', {}, h('dt', {}, remedy.description), h('dd', {}, command(commandLine(remedy.command))))))),
         findings('Obstacles', status?.preflight?.obstacles),
         findings('Differences', status?.verification?.mismatches?.map(({index, expected, found, message}) =>
             `${index}: ${message ?? `${expected} documents expected, ${found ?? 'none'} found`}`)),

@@ -35,7 +35,7 @@ export function runsOf(cluster, {snapshotrepositories, snapshotschedules, snapsh
         for (const {field, ...run} of REMEMBERED) {
             const {name, at, message} = status?.[field] ?? {};
             const key = `${run.isDrill} ${name ?? at}`;
-            if (at && !runs.some(other => other.key === key)) runs.push({...run, key, name, message, time: Date.parse(at), schedule: metadata.name});
+            if (at && !runs.some(other => other.key === key)) runs.push({...run, key, name, message, status, time: Date.parse(at), schedule: metadata.name});
         }
     }
     return runs.filter(({time}) => !Number.isNaN(time)).sort((a, b) => a.time - b.time);
@@ -57,7 +57,7 @@ function fromResource(resource) {
         documents: isDrill ? status?.verification?.documents : status?.documents,
         message: cause?.message,
         isStored: !isDrill && condition(resource, 'Succeeded')?.status === 'True',
-        kind, isDrill, tone, text,
+        kind, status, isDrill, tone, text,
     };
 }
 

@@ -85,7 +85,10 @@ export const isOutdated = ({metadata, status}) => !status?.finishedAt && (status
 export const trustedVerdict = ({verdict, status}) => (verdict.state === status?.verdict?.state ? status.verdict : undefined);
 
 /** The entry of status.work that is the cause of the verdict. */
-export const workOfVerdict = cluster => cluster.status?.work?.find(({message}) => trustedVerdict(cluster)?.cause?.includes(message));
+export function workOfVerdict(cluster) {
+    const verdict = trustedVerdict(cluster);
+    return verdict && cluster.status.work?.find(({message}) => message === (verdict.message ?? verdict.cause));
+}
 
 /** One of STATES as `tone`, a few words, and the verdict or the condition that they come from. */
 export function state(resource) {

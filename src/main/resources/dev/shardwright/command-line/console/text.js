@@ -11,6 +11,9 @@ export function words(reason) {
     return parts.map((part, i) => (i && !/^[A-Z]{2,}$/.test(part) ? part.toLowerCase() : part)).join(' ');
 }
 
+/** A regular expression that matches this text. */
+export const literal = text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
 export const number = value => value?.toLocaleString('en');
 
 /** "1 drill" or "2,000 drills". */

@@ -44,6 +44,7 @@ export function timeline(resources, events, said) {
         .filter(change => !times.get(key(change))?.some(({time}) => Math.abs(Date.parse(time) - Date.parse(change.time)) < SAME));
     // Times have whole seconds. Within one, a later event has a higher resourceVersion.
     const entries = [...written, ...changes].sort((a, b) => Date.parse(b.time) - Date.parse(a.time) || b.order - a.order).slice(0, MOST);
+    const statuses = new Map(resources.map(({kind, metadata, status}) => [key({kind, ...metadata}), status]));
     const without = !events && h('p', {class: 'notice'}, 'You have no permission to read events here. These are only the last changes of conditions.');
     return [without, [...Map.groupBy(entries, ({time}) => date(time))].map(([day, all]) => [
         h('h3', {class: 'day'}, day),
@@ -54,6 +55,6 @@ export function timeline(resources, events, said) {
                 h('strong', {}, entry.heading),
                 !said && [' ', link(entry.kind, entry.namespace, entry.name), h('small', {}, ` ${entry.kind} in ${entry.namespace}`)],
                 entry.count > 1 && h('small', {}, ` ${entry.count} times`),
-                entry.message && !said?.has(entry.message) && h('p', {}, readable(entry.message, entry.namespace)))))),
+                entry.message && !said?.has(entry.message) && h('p', {}, readable(entry.message, statuses.get(key({...entry, reason: undefined})))))))),
     ])];
 }

@@ -1,7 +1,7 @@
 // The top of a cluster's page: the verdict of the operator, the problems behind it, and the running work.
 import {command} from './commands.js';
 import {h, icon} from './dom.js';
-import {advice, message as readable, overlap, paragraph, toDo, unshortened} from './messages.js';
+import {advice, message as readable, overlap, paragraph} from './messages.js';
 import {card, reference, workBar} from './parts.js';
 import {condition, problems, state, trustedVerdict, workOfVerdict} from './state.js';
 import {words} from './text.js';
@@ -16,49 +16,37 @@ function concerns(cluster) {
 
 /** The part of a message that is new, and the advice for its reason. */
 const explained = (cluster, found, said) => [
-    paragraph(said.rest(found.message), cluster.metadata.namespace),
-    toDo(said.rest(advice(cluster, found)), cluster.metadata.namespace),
+    paragraph(said.rest(found.message), cluster.status),
+    advice(cluster, found, said),
 ];
 
 export function verdictOf(cluster, said) {
     const {namespace} = cluster.metadata;
     const {tone, text, verdict} = state(cluster);
-    const others = cluster.status?.verdict?.problems ?? [];
-    const cause = (trustedVerdict(cluster) && causeOf(cluster)) || verdict.cause;
+    const written = trustedVerdict(cluster);
+    const cause = written?.message ?? verdict.cause;
     const work = workOfVerdict(cluster);
     return h('section', {class: `verdict ${tone}`, 'aria-label': 'Verdict'},
         icon(tone),
         h('div', {},
             h('h2', {}, text),
-            cause && h('p', {class: 'cause'}, withResource(said.rest(cause), namespace, others)),
+            cause && h('p', {class: 'cause'},
+                written?.resource && [reference(written.namespace ?? namespace, written.resource), ': '],
+                readable(said.rest(cause), cluster.status)),
             verdict.last && h('p', {class: 'muted'}, `The last verdict: ${verdict.last}`),
             work && workBar(work),
             concerns(cluster).filter(found => overlap(cause, found.message)).map(found => explained(cluster, found, said)),
-            verdict.command && !said.has(trustedVerdict(cluster)?.command ?? verdict.command)
-                && h('p', {class: 'next'}, h('b', {}, 'Next step: '), command(verdict.command)),
-            resourceProblems(others, namespace, said)));
-}
-
-/** The cause has one line. If another field has the whole message, the page shows that in its place. */
-function causeOf({status}) {
-    const sources = [...(status?.conditions ?? []), ...(status?.verdict?.problems ?? [])].map(({message}) => message);
-    return status?.verdict?.cause && unshortened(status.verdict.cause, [...sources, status.recoveryPoint?.action]);
-}
-
-/** A cause that comes from another resource begins with its name. A command in it belongs to the namespace of that resource. */
-function withResource(cause, namespace, all = []) {
-    const [, resource, rest] = /^(es[a-z]+\/[a-z0-9.-]+): (.*)/s.exec(cause) ?? [];
-    if (!resource) return readable(cause, namespace);
-    const itsNamespace = all.find(problem => problem.resource === resource)?.namespace ?? namespace;
-    return [reference(itsNamespace, resource), ': ', readable(rest, itsNamespace)];
+            verdict.command && !said.has(written?.command ?? verdict.command)
+                && h('p', {class: 'next'}, h('b', {}, 'Next step: '), written ? readable(written.command, cluster.status) : command(verdict.command)),
+            resourceProblems(cluster, said)));
 }
 
 /** Resources with the same message share one entry. */
-const resourceProblems = (all, namespace, said) => all.length > 0 && h('ul', {class: 'problems', 'aria-label': 'Resources that need attention'},
-    [...Map.groupBy(all, problem => `${problem.namespace} ${problem.reason} ${problem.message}`).values()].map(same => h('li', {},
+const resourceProblems = ({metadata: {namespace}, status}, said) => status?.verdict?.problems?.length > 0 && h('ul', {class: 'problems', 'aria-label': 'Resources that need attention'},
+    [...Map.groupBy(status.verdict.problems, problem => `${problem.namespace} ${problem.reason} ${problem.message}`).values()].map(same => h('li', {},
         h('div', {}, same.map(problem => h('p', {},
             reference(problem.namespace ?? namespace, problem.resource), problem.namespace && h('small', {}, ` in ${problem.namespace}`)))),
-        h('div', {}, h('b', {}, words(same[0].reason)), paragraph(said.rest(same[0].message), same[0].namespace ?? namespace)))));
+        h('div', {}, h('b', {}, words(same[0].reason)), paragraph(said.rest(same[0].message), status)))));
 
 /** What the cluster reports besides the cause of its verdict. */
 export const otherConcerns = (cluster, said) => concerns(cluster).map(found => {
@@ -77,10 +65,10 @@ export function runningWork(cluster, said) {
     const {namespace} = cluster.metadata;
     const {work = [], plan = [], waitingFor = '', verdict} = cluster.status ?? {};
     const entries = work.filter(entry => entry !== workOfVerdict(cluster)).map(entry => h('li', {},
-        h('p', {}, entry.message),
+        paragraph(entry.message, cluster.status),
         workBar(entry),
         entry.resource && h('p', {}, reference(namespace, entry.resource))));
     const isInTable = plan.some(({message}) => overlap(waitingFor, message));
-    const wait = verdict && !isInTable && paragraph(said.rest(waitingFor), namespace);
+    const wait = verdict && !isInTable && paragraph(said.rest(waitingFor), cluster.status);
     return (entries.length > 0 || wait) && h('section', {class: 'panel'}, h('h2', {}, 'Running work'), h('ul', {}, entries), wait);
 }

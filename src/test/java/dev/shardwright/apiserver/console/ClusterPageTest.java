@@ -107,12 +107,12 @@ class ClusterPageTest extends InBrowser {
         Fleet.create("""
                 apiVersion: shardwright.dev/v1alpha1
                 kind: ElasticCluster
-                metadata: {name: es, namespace: %s}
+                metadata: {name: es, namespace: %1$s}
                 spec: {version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]}
                 status:
                   observedGeneration: 1
-                  verdict: {state: Unavailable, cause: "%s"}
-                  conditions: [{type: Stalled, status: "True", reason: TrialFailed, message: "%s", lastTransitionTime: "2026-03-12T09:00:00Z"}]
+                  verdict: {state: Unavailable, cause: "%2$s", message: "the cluster does not answer: %3$s"}
+                  conditions: [{type: Stalled, status: "True", reason: TrialFailed, message: "%3$s", lastTransitionTime: "2026-03-12T09:00:00Z"}]
                 """.formatted(namespace, ShortText.of("the cluster does not answer: " + message, 300), message));
         browser.open(console("es", "-n", namespace));
         browser.await("Conditions");
@@ -155,7 +155,7 @@ class ClusterPageTest extends InBrowser {
                 .containsExactly(
                         "https://github.com/shardwright/shardwright/blob/main/docs/disaster-recovery.md#what-a-loss-would-cost");
         assertThat(browser.evaluate("""
-                import('./messages.js').then(({message}) => message('https://other.example/docs/a.md, my-docs/b.md, docs/../../c.md', 'shop')
+                import('./messages.js').then(({message}) => message('https://other.example/docs/a.md, my-docs/b.md, docs/../../c.md')
                     .filter(part => part instanceof Element).length)""").asInt(-1)).isZero();
         assertNoErrorsOrExternalRequests();
     }

@@ -133,7 +133,8 @@ class ConsoleTest extends InBrowser {
         follow("catalog");
         browser.await("Would change");
         assertThat(browser.text())
-                .contains("Update indexTemplates/products", "with name [<img src=x>]", "What to do: correct the body")
+                .contains(
+                        "Update indexTemplates/products", "with name [<img src=x>]", "What to do: do what the message")
                 .doesNotContain("in-the-body");
         assertThat(browser.evaluate("document.querySelectorAll('main img').length")
                         .asInt())

@@ -104,34 +104,56 @@ class CopiedCommandsTest extends InBrowser {
         }
     }
 
-    /** Each line has a message, and after the arrow the command that it offers, without the context. */
     @Test
-    void onlyAWholePlainCommandInAMessageIsOffered() throws IOException {
+    void onlyTheRemediesOfAStatusAreOfferedInItsMessages() throws IOException {
+        String namespace = SERVER.newNamespace();
+        Fleet.create("""
+                apiVersion: shardwright.dev/v1alpha1
+                kind: Restore
+                metadata: {name: a, namespace: %s}
+                spec: {snapshotRef: {name: b}}
+                status:
+                  observedGeneration: 1
+                  conditions:
+                  - type: Succeeded
+                    status: "False"
+                    reason: IndexConflict
+                    lastTransitionTime: "2026-03-12T09:00:00Z"
+                    message: >-
+                      see kubectl logs es -n x or kubectl logs es -n x --previous. A role says: kubectl delete pvc data -n x.
+                      Try [a] (or b)
+                  remedies:
+                  - {text: kubectl logs es -n x, command: [kubectl, logs, es, -n, x]}
+                  - {text: kubectl logs es -n x --previous, command: [kubectl, logs, es, -n, x, --previous]}
+                  - {text: "[a] (or b)", command: [kubectl, exec, es, --, echo, "it's $HOME"]}
+                  refusal:
+                    cause: orders exists
+                    remedies: [{description: To replace it, command: [kubectl, shardwright, restore, es, "orders*", --replace]}]
+                """.formatted(namespace));
+        browser.open(console("esrestore/a", "-n", namespace));
+        browser.await("To replace it");
+
+        assertThat(browser.text()).contains("A role says: kubectl delete pvc data -n x.");
+        assertThat(offered())
+                .filteredOn(line -> !line.contains(" why "))
+                .containsExactly(
+                        "kubectl logs es -n x --context=production",
+                        "kubectl logs es -n x --previous --context=production",
+                        "kubectl exec es --context=production -- echo 'it'\\''s $HOME'",
+                        "kubectl shardwright restore es 'orders*' --replace --context=production");
+
+        go("timeline", "IndexConflict");
+        assertThat(offered()).hasSize(3).contains("kubectl logs es -n x --context=production");
+    }
+
+    @Test
+    void theAdviceForAReasonHasItsCommandsWithTheNames() throws IOException {
         openCluster("red");
-        for (String line : """
-                See kubectl logs es-0, and check its CPU => kubectl logs es-0 -n shop
-                To try again: kubectl -n other delete esrestore a.b. Then wait => kubectl -n other delete esrestore a.b
-                Restart it with `kubectl -n shop delete pod es-0` now => kubectl -n shop delete pod es-0
-                run kubectl annotate pvc a shardwright.dev/replace-volume- => kubectl annotate pvc a shardwright.dev/replace-volume- -n shop
-                undo it: kubectl shardwright es a PUT '/b c' '{"d": "e. f"}' -n shop => kubectl shardwright es a PUT '/b c' '{"d": "e. f"}' -n shop
-                the cluster is green, so kubectl drain waits =>
-                RolloutRestart: kubectl rollout restart has requested its restart =>
-                run: kubectl get eslife a -o yaml | kubectl replace --force -f - =>
-                no role: kubectl get pods $(date) =>
-                no role: kubectl get pods "$HOME" =>
-                no role: kubectl get pods>file =>
-                no role: kubectl get pods --server=other.example =>
-                no role: kubectl get pods '-s' other.example =>
-                it was shortened: kubectl delete pvc data-es-1... =>
-                it was shortened: kubectl delete pvc data-es-1 … es-2 =>
-                """.lines().toList()) {
-            String[] parts = line.split(" => ?", 2);
-            assertThat(browser.evaluate("""
-                    import('./messages.js').then(({paragraph}) => paragraph(%s, 'shop').querySelector('[data-copy]')?.dataset.copy ?? '')
-                    """.formatted(new TextNode(parts[0]))).asText())
-                    .as(line)
-                    .isEqualTo(parts[1].isEmpty() ? "" : parts[1] + " --context=production");
-        }
+        assertThat(browser.evaluate("""
+                import('./messages.js').then(({Said, advice}) => {
+                    const cluster = {kind: 'ElasticCluster', metadata: {name: 'red', namespace: 'on-call'}};
+                    return advice(cluster, {type: 'Ready', reason: 'Hibernated'}, new Said()).querySelector('button').dataset.copy;
+                })""").asText()).isEqualTo("kubectl shardwright start red" + HERE);
     }
 
     private List<String> offered() {
