@@ -70,7 +70,7 @@ final class SynonymWriter {
                         failures.values().iterator().next(),
                         "the index " + indices + " cannot load these rules: ");
             }
-            case Outcome.Accepted<Reload> done -> {
+            case Outcome.Accepted<Reload> unused -> {
                 finish(name);
                 yield Optional.empty();
             }

@@ -229,6 +229,24 @@ class VerdictsTest {
                         + content("d", "indexTemplates: {" + audit + rest + "}}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {drop: {}}                | true
+            {set: {a: 1}, date: {}}   | true
+            {set: {a: 2}, date: {}}   | false
+            """)
+    void anItemWithSeveralProcessorsIsRefusedUnlessTheOldFilesHaveIt(String oldItem, boolean isRefused) {
+        String spec = "ingestPipelines: {p: {processors: [%s]}}";
+        CommandRun run = compare(
+                folder,
+                CLUSTER + content("c", spec.formatted(oldItem)),
+                CLUSTER + content("c", spec.formatted("{drop: {}}, {set: {a: 2}, date: {}}")));
+
+        assertThat(run.output().contains("processors[1] has several processors"))
+                .as(run.output() + run.errors())
+                .isEqualTo(isRefused);
+    }
+
     private void check(String before, String after, String verdict, UnaryOperator<String> files) {
         CommandRun run =
                 compare(folder, files.apply(before == null ? "" : before), files.apply(after == null ? "" : after));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record SpecField(String name, String path, JsonNode schema, JsonNode before, JsonNode after) {
     private static final Pattern BY_NAME =
-            Pattern.compile("\\w+(Templates|Policies|Pipelines|Mappings)|roles|indices(.NAME.aliases)?");
+            Pattern.compile("\\w+(Templates|Policies|Pipelines|Mappings)|synonymSets|roles|indices(.NAME.aliases)?");
 
     /** What differs in two forms of a resource: its spec, labels and annotations, except the record of kubectl. */
     public static List<SpecField> ofResource(String kind, JsonNode before, JsonNode after) {
