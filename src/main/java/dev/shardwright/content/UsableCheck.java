@@ -29,7 +29,8 @@ record UsableCheck(TargetCluster cluster) {
         plan.changes().forEach(change -> applied.remove(change.id()));
         plan.problems().forEach(problem -> applied.remove(problem.id()));
         plan.warnings().stream()
-                .filter(warning -> warning.reason() == ContentReason.IndexGone)
+                .filter(warning ->
+                        warning.reason() == ContentReason.IndexGone || warning.reason() == ContentReason.LeftAlone)
                 .forEach(warning -> applied.remove(warning.id()));
         UsableRule rule = new UsableRule(applied);
         List<ObjectFinding> unusable = rule.problems(

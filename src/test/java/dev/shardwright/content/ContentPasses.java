@@ -102,10 +102,16 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
     /** Runs passes until no change is open, and returns their writes. */
     public List<String> settle() {
         List<String> all = new ArrayList<>(pass());
-        for (int passes = 1; passes < MOST_PASSES && !status().changes().isEmpty(); passes++) {
+        for (int passes = 1; passes < MOST_PASSES && isUnderWay(); passes++) {
             all.addAll(pass());
         }
         return all;
+    }
+
+    private boolean isUnderWay() {
+        return !status().changes().isEmpty()
+                || status().problems().stream()
+                        .anyMatch(problem -> problem.reason().equals("IndexStarting"));
     }
 
     public ClusterContentStatus status() {

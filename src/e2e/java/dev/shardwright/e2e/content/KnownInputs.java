@@ -286,7 +286,8 @@ final class KnownInputs {
 
     private void theCheckForDriftReadsNoMappingsThatAreNotDeclared() {
         ready("indices: {k-1: {settings: {refresh_interval: 5s}, aliases: {k: {}}}}");
-        assertThat(content.requests).containsExactly("openIndexSettings", "visibleAliasesOf");
+        assertThat(content.requests)
+                .containsExactly("openIndexSettings", "visibleAliasesOf", "indicesWithoutPrimaries");
         apply("indices: {k-2: {settings: {unknown: 1}}}", "ObjectRefused");
         assertThat(content.requests).containsExactly("indices", "createIndex", "indices");
     }
