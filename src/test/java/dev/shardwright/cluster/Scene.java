@@ -18,6 +18,7 @@ import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
+import dev.shardwright.cluster.resources.revision.PodInputs;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -36,7 +38,7 @@ import java.util.function.UnaryOperator;
  * size, and Elasticsearch lists every node.
  */
 public final class Scene {
-    private final String runningPools;
+    private String runningPools;
     private String wantedPools;
     private String runningMore = "";
     private String wantedMore = "";
@@ -90,6 +92,17 @@ public final class Scene {
     public Scene wantsInPool(String pool, String fields) {
         wantedPools = wantedPools.replace("{name: " + pool + ",", "{name: " + pool + ", " + fields + ",");
         return this;
+    }
+
+    /** Adds fields to a pool of the running spec, and stores the revision that its pods have. */
+    public Scene runsInPool(String pool, String fields) {
+        runningPools = runningPools.replace("{name: " + pool + ",", "{name: " + pool + ", " + fields + ",");
+        return world(world -> {
+            ElasticCluster running = running();
+            NodePool old = running.getSpec().pool(pool).orElseThrow();
+            world.revision(Fixtures.revision(running, old, Optional.empty())
+                    .asRecord(running, PodInputs.of(running, old, OptionalInt.empty())));
+        });
     }
 
     public Scene version(String running, String wanted) {

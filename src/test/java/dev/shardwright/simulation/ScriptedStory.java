@@ -457,6 +457,8 @@ enum ScriptedStory {
         return spec("master: 1, data: 2")
                 .replace(
                         "roles: [data],",
-                        "roles: [data], " + WordListScene.mount("configMap: {name: " + configMap + "}", "") + ",");
+                        "roles: [data], "
+                                + WordListScene.mount("configMap: {name: " + configMap + ", optional: true}", "")
+                                + ",");
     }
 }

@@ -9,7 +9,6 @@ import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.versions.NeedsModules;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -34,19 +33,7 @@ class WordListsTest {
                 "not valid UTF-8");
     }
 
-    @Test
-    @NeedsModules("analysis-common")
-    @DisplayName("a typo in a synonym holds the restart, and is named with its line")
-    void typo(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        breakAndCorrect(
-                namespaces.open("synonyms"),
-                "{\"type\": \"synonym\", \"synonyms_path\": \"analysis/w.txt\"}",
-                "data: {w.txt: \"a, b\\nfridge => => cooler\"}",
-                "Invalid synonym rule at line 2");
-    }
-
-    private static void breakAndCorrect(TestNamespace namespace, String filter, String broken, String cause) {
+    static void breakAndCorrect(TestNamespace namespace, String filter, String broken, String cause) {
         configMap(namespace, "words", "data: {w.txt: the}");
         Cluster cluster = namespace.apply(mounting("words")).awaitSettled(A_FEW_NODES);
         cluster.elastic().send("PUT", "/books", """

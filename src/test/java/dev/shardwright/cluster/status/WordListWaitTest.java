@@ -79,6 +79,19 @@ class WordListWaitTest {
     }
 
     @Test
+    void aRestartThatRemovesTheLastConfigMapIsCheckedAndAnotherChangeOfThePodIsNot() {
+        Function<String, Scene> removing = field -> Scene.running("master 3 master", "data 3 data")
+                .runsInPool("data", field)
+                .answers(a -> a.shards("goods/0: es-data-2 es-data-1"));
+        assertThat(removing.apply(WordListScene.mount("configMap: {name: words}", ""))
+                        .blockedBy("es-data-2"))
+                .contains(NodeRule.WordListsNotVerified);
+        assertThat(removing.apply("podTemplate: {spec: {priorityClassName: high}}")
+                        .replaced())
+                .containsExactly("es-data-2");
+    }
+
+    @Test
     void withoutARestartItIsARecommendedAction() {
         Condition stalled = stalled(checked(Scene.running("master 3 master", "data 3 data"), 0, false, 0, null, GOODS));
         assertThat(stalled.getReason()).isEqualTo("ActionRecommended");
