@@ -24,6 +24,7 @@ specs:
     lifecyclePolicies:
       p: {phases: {hot: {actions: {rollover: {max_age: 7d}}}, delete: {min_age: 7d, actions: {delete: {}}}}}
     ingestPipelines: {p: {description: aaa, processors: [{remove: {field: aaa}}]}}
+    synonymSets: {s: {synonyms_set: [{synonyms: aaa}]}}
     componentTemplates: {c: {template: {settings: {index.lifecycle.name: p, number_of_shards: 1}}}}
     indexTemplates:
       deleting: {index_patterns: [a*], priority: 2, composed_of: [c], data_stream: {}}
