@@ -266,7 +266,7 @@ class KubectlPluginTest {
         assertThat(plugin("status", "clustercontent/base").output())
                 .containsPattern("change +Update +indexTemplates/logs");
         assertThat(plugin("why", "escontent/base").output())
-                .contains("What to do: correct the body of each object")
+                .contains("What to do: ", "each object in status.problems")
                 .contains("  ObjectRefused roles/a|b\n    node|x: unknown privilege\n  NeedsNewIndex indices/old")
                 .contains("not made yet:\n  Update indexTemplates/logs", "Warnings:\n  DeletesIndices")
                 .doesNotContain("Nodes that wait");
