@@ -228,6 +228,31 @@ spec:
                     - Documents
                     - Snapshots
                   type: string
+                newIndex:
+                  description: "Set by the operator for copyFrom in a ClusterContent:\
+                    \ the index that takes the place of the one in indices, in the\
+                    \ same cluster."
+                  properties:
+                    content:
+                      description: The ClusterContent that declares the index.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    definition:
+                      description: "Its settings, mappings and aliases, as JSON."
+                      maxLength: 2000000
+                      minLength: 2
+                      type: string
+                    name:
+                      description: The name of the index.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                  required:
+                    - content
+                    - definition
+                    - name
+                  type: object
                 podTemplate:
                   description: "With method Documents: changes to the pod template\
                     \ of the Job, such as tolerations, resources and imagePullSecrets,\
@@ -736,14 +761,21 @@ spec:
                     \ set target.clusterRef"
                   rule: '!has(self.method) || self.method != ''Documents'' || has(self.target.clusterRef)'
                 - message: source and target are the same cluster
-                  rule: '!has(self.source.clusterRef) || !has(self.target.clusterRef)
-                    || self.source.clusterRef.name != self.target.clusterRef.name'
+                  rule: has(self.newIndex) || !has(self.source.clusterRef) || !has(self.target.clusterRef)
+                    || self.source.clusterRef.name != self.target.clusterRef.name
                 - message: source and target are the same cluster
                   rule: '!has(self.source.external) || !has(self.target.external)
                     || self.source.external.url != self.target.external.url'
                 - message: "a cutover needs a comparison: set verification to Counts\
                     \ or CountsAndSamples, or remove cutover"
                   rule: '!has(self.cutover) || self.verification != ''None'''
+                - message: "the operator sets newIndex for copyFrom in a ClusterContent:\
+                    \ make the change there"
+                  rule: '!has(self.newIndex) || (has(self.method) && self.method ==
+                    ''Documents'' && has(self.source.clusterRef) && has(self.target.clusterRef)
+                    && self.source.clusterRef.name == self.target.clusterRef.name
+                    && has(self.indices) && size(self.indices) == 1 && !has(self.rename)
+                    && has(self.cutover) && self.cutover.move == ''Proceed'' && !has(self.cutover.service))'
             status:
               description: The progress and the result. Set by the operator; do not
                 edit.
@@ -1029,8 +1061,10 @@ spec:
                 == has(oldSelf.spec.dryRun) && (!has(self.spec.dryRun) || self.spec.dryRun
                 == oldSelf.spec.dryRun) && has(self.spec.pods) == has(oldSelf.spec.pods)
                 && (!has(self.spec.pods) || self.spec.pods == oldSelf.spec.pods) &&
-                has(self.spec.repository) == has(oldSelf.spec.repository) && (!has(self.spec.repository)
-                || self.spec.repository == oldSelf.spec.repository) && has(self.spec.indices)
+                has(self.spec.newIndex) == has(oldSelf.spec.newIndex) && (!has(self.spec.newIndex)
+                || self.spec.newIndex == oldSelf.spec.newIndex) && has(self.spec.repository)
+                == has(oldSelf.spec.repository) && (!has(self.spec.repository) ||
+                self.spec.repository == oldSelf.spec.repository) && has(self.spec.indices)
                 == has(oldSelf.spec.indices) && (!has(self.spec.indices) || self.spec.indices
                 == oldSelf.spec.indices) && has(self.spec.rename) == has(oldSelf.spec.rename)
                 && (!has(self.spec.rename) || self.spec.rename == oldSelf.spec.rename)

@@ -59,7 +59,9 @@ final class CatchUpSteps {
         if (conflict.isPresent()) {
             throw new WaitingException(SnapshotReason.AliasConflict, conflict.get());
         }
-        prepareTarget(source);
+        if (!context.spec().replacesIndex()) {
+            prepareTarget(source);
+        }
         context.next(context.report().catchUpSnapshotting(CatchUp.restarted(context.catchUp())));
     }
 
@@ -137,7 +139,8 @@ final class CatchUpSteps {
         if (!context.spec().copiesDocuments()) {
             context.round().requireRepositories();
         }
-        Optional<String> changing = context.references().changing(context.migration());
+        Optional<String> changing =
+                context.references().changing(context.migration()).or(context::runningSnapshot);
         if (changing.isPresent()) {
             throw new WaitingException(SnapshotReason.ClusterChanging, changing.get());
         }

@@ -224,6 +224,11 @@ final class DocumentSteps {
                     "the source and the target report different numbers of documents for "
                             + ShortList.of(count.unequal()));
         }
+        Optional<String> snapshot = context.runningSnapshot();
+        if (snapshot.isPresent()) {
+            context.next(context.report().reopening(SnapshotReason.ClusterChanging, snapshot.get()));
+            return;
+        }
         context.next(context.report().switching(count.documents(), policies));
     }
 

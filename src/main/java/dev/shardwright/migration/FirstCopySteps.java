@@ -25,9 +25,12 @@ final class FirstCopySteps {
         if (problem.isPresent()) {
             throw new WaitingException(SnapshotReason.InvalidSpec, problem.get());
         }
-        if (!context.spec().onlyChecks()
-                && context.continuesAs(context.earlier().status())) {
-            return;
+        if (!context.spec().onlyChecks()) {
+            if (context.spec().replacesIndex()) {
+                context.documents().takeBackEarlierAttempt();
+            } else if (context.continuesAs(context.earlier().status())) {
+                return;
+            }
         }
         MigrationStatus started = new MigrationPreflight(context).require();
         Map<String, String> annotations = new HashMap<>(Origin.annotation(context.migration()));

@@ -16,6 +16,7 @@ import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.migration.documents.DocumentCopy;
+import dev.shardwright.migration.documents.IndexSwitch;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.HibernationRule;
 import dev.shardwright.migration.plan.MigrationMark;
@@ -65,7 +66,7 @@ final class MigrationContext {
 
     /** A status from a backup of etcd can be older than the switch. Then the target must not be overwritten. */
     boolean hasSwitchedBefore() {
-        return continuesAs(earlier().succeeded());
+        return !spec().replacesIndex() && continuesAs(earlier().succeeded());
     }
 
     void requireNoStreams(SourceIndices source) {
@@ -129,8 +130,15 @@ final class MigrationContext {
                 references.cluster(migration(), spec().source()), references.cluster(migration(), spec().target()));
     }
 
+    /** Within one cluster, the indices themselves have the markers. */
     void mark(MigrationMark.State state, TargetCluster cluster) {
-        new MigrationMarks(cluster).write(migration(), MigrationMark.of(state, status(), run.now()));
+        if (!spec().replacesIndex()) {
+            new MigrationMarks(cluster).write(migration(), MigrationMark.of(state, status(), run.now()));
+        } else if (state == MigrationMark.State.Blocked) {
+            indexSwitch().markBlock();
+        } else if (state == MigrationMark.State.Open) {
+            indexSwitch().unmarkBlock();
+        }
     }
 
     /** The success is marked after it is in the status, so that a cluster that does not answer cannot delay it. */
@@ -200,6 +208,15 @@ final class MigrationContext {
         return new DocumentCopy(clusters.source(), clusters.target(), references.workers(migration()));
     }
 
+    IndexSwitch indexSwitch() {
+        return documents().indexSwitch();
+    }
+
+    /** The snapshot for which a switch within one cluster must wait; empty if there is none. */
+    Optional<String> runningSnapshot() {
+        return spec().replacesIndex() ? indexSwitch().runningSnapshot() : Optional.empty();
+    }
+
     /** An index of the source that has changed since the last copy began; empty if that has all documents. */
     Optional<String> changedIndex() {
         if (!spec().copiesDocuments()) {
@@ -241,7 +258,13 @@ final class MigrationContext {
     }
 
     SourceIndices source() {
-        return clusters.sourceIndices(spec().indices());
+        SourceIndices source = clusters.sourceIndices(spec().indices());
+        if (spec().replacesIndex() && !source.indices().equals(spec().indices())) {
+            throw new WaitingException(
+                    SnapshotReason.CannotCopy,
+                    IndexSwitch.notOpen(spec().indices().getFirst()));
+        }
+        return source;
     }
 
     CatchUpStatus catchUp() {

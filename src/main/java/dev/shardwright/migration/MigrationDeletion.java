@@ -65,6 +65,9 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
         startPolicies();
         DocumentCleanup.beforeDeletion(context);
         references.releaseSecrets(run.resource());
+        if (run.resource().getSpec().replacesIndex() && context.phase() == Phase.Switched) {
+            return; // the ClusterContent names the old index
+        }
         leftBlocked(run.resource())
                 .forEach(message -> references.warn(run.resource(), SnapshotReason.SourceStaysBlocked, message));
         leftAliases(run.resource())
@@ -93,7 +96,9 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
 
     private void setBack() {
         if (run.resource().getStatus().phase() != Phase.RollingBack) {
-            Usage usage = usage(run.resource(), references.service(run.resource()));
+            Usage usage = run.resource().getSpec().replacesIndex()
+                    ? usageAfterSwitch()
+                    : usage(run.resource(), references.service(run.resource()));
             if (usage == Usage.Target) {
                 return;
             }
@@ -117,6 +122,12 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
         } catch (WaitingException e) {
             // The deletion does not wait for the target. An event lists the aliases.
         }
+    }
+
+    private Usage usageAfterSwitch() {
+        return context.phase() == Phase.Switched || new IndexSwitchSteps(context).finishIfBegun()
+                ? Usage.Target
+                : Usage.Source;
     }
 
     /** Whether nothing must be set back, or the user has forced the deletion. */

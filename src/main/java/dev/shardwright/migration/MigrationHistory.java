@@ -118,6 +118,7 @@ record MigrationHistory(
                         .conditions(conditions)
                         .build(),
                 Conditions.isTrue(migration, MigrationStatusFactory.SUCCEEDED)
+                                && !migration.getSpec().replacesIndex()
                         ? Optional.of(this::markSuccess)
                         : Optional.empty());
         return new LegacyPolicies(run, clusters.target(), finished);

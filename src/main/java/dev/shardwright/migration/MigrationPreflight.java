@@ -56,7 +56,7 @@ final class MigrationPreflight {
             check(context::requireSameUrl);
         }
         check(context::findService);
-        if (spec.onlyChecks() && both.isPresent()) {
+        if (spec.onlyChecks() && both.isPresent() && !spec.replacesIndex()) {
             check(this::checkEarlierRun);
         }
         if (findings.hasObstacles()) {
@@ -79,6 +79,13 @@ final class MigrationPreflight {
         } else {
             checkForSnapshots(both);
         }
+        if (!spec.replacesIndex()) {
+            checkBetweenClusters(both);
+        }
+        check(() -> checkShards(both.indices()));
+    }
+
+    private void checkBetweenClusters(Both both) {
         SelectionRule selected = new SelectionRule(spec, both.selection());
         selected.check(findings);
         if (spec.rename() == null) {
@@ -89,7 +96,6 @@ final class MigrationPreflight {
         check(() -> privileges.ofTarget(both));
         check(() -> checkAliases(both.indices()));
         check(() -> checkDefinitions(both.indices()));
-        check(() -> checkShards(both.indices()));
     }
 
     /** The obstacles and remarks of method Documents. */

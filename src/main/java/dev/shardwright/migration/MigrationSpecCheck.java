@@ -1,7 +1,9 @@
 package dev.shardwright.migration;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.migration.documents.resources.CopyTemplateRule;
 import dev.shardwright.migration.plan.TrafficSwitch;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSpecCheck;
@@ -17,6 +19,12 @@ public final class MigrationSpecCheck {
         return RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())
                 .or(() -> TargetPreparation.problem(spec))
                 .or(() -> CopyTemplateRule.problem(spec))
+                .or(() -> spec.replacesIndex()
+                                && Json.parse(spec.newIndex().definition())
+                                        .filter(JsonNode::isObject)
+                                        .isEmpty()
+                        ? Optional.of("spec.newIndex.definition must be an object in JSON")
+                        : Optional.empty())
                 .or(new TrafficSwitch(migration)::problem);
     }
 }

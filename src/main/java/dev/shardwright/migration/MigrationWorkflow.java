@@ -36,6 +36,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     private final LastCopySteps lastCopy;
     private final DocumentSteps documents;
     private final SwitchSteps switching;
+    private final IndexSwitchSteps indexSwitch;
     private final RollBackSteps rollBack;
 
     MigrationWorkflow(
@@ -46,6 +47,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         this.lastCopy = new LastCopySteps(context);
         this.documents = new DocumentSteps(context, catchUp);
         this.switching = new SwitchSteps(context);
+        this.indexSwitch = new IndexSwitchSteps(context);
         this.rollBack = new RollBackSteps(context);
     }
 
@@ -80,6 +82,10 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private void step() {
+        boolean replacesIndex = context.spec().replacesIndex();
+        if (replacesIndex && indexSwitch.continuesAfterSwitch()) {
+            return;
+        }
         if (context.phase() == null && context.spec().onlyChecks()) {
             firstCopy.start();
             return;
@@ -117,6 +123,8 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             case DeltaSnapshotting -> lastCopy.takeLastSnapshot();
             case DeltaRestoring -> lastCopy.restoreLastSnapshot();
             case Reopening -> rollBack.interruptCutover();
+            case Phase phase when replacesIndex && phase == Phase.Switching -> indexSwitch.moveAliases();
+            case Phase phase when replacesIndex && phase == Phase.StartingPolicies -> indexSwitch.finish();
             case Switching -> switching.switchApplication();
             case StartingPolicies -> switching.startPolicies();
             case RollingBack -> rollBack.rollBack();

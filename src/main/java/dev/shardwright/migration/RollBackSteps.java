@@ -68,7 +68,7 @@ final class RollBackSteps {
 
     /** Removes the aliases that the switch has created on the target. */
     void removeAliases() {
-        if (context.status().switchedAt() != null) {
+        if (context.status().switchedAt() != null && !context.spec().replacesIndex()) {
             context.clusters().removeAliases(context.spec().cutover().aliases());
             context.mark(MigrationMark.State.Open, context.clusters().target());
         }

@@ -262,7 +262,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     private boolean isUnwanted() {
-        return IgnoredSettings.of(migration.getSpec()).contains(POLICY);
+        return migration.getSpec().replacesIndex()
+                || IgnoredSettings.of(migration.getSpec()).contains(POLICY);
     }
 
     private IndexRenaming renamed() {

@@ -79,6 +79,9 @@ record TargetPreparation(
     /** What the user must correct; empty if the target now has what the indices need. */
     Optional<String> prepare(SourceIndices source) {
         Migration migration = run.resource();
+        if (migration.getSpec().replacesIndex()) {
+            return Optional.empty();
+        }
         Optional<String> problem = problem(migration.getSpec());
         if (problem.isPresent()) {
             throw new WaitingException(SnapshotReason.InvalidSpec, problem.get());

@@ -187,6 +187,7 @@ final class CrdFiles {
                         "method",
                         "dryRun",
                         "pods",
+                        "newIndex",
                         "repository",
                         "indices",
                         "rename",

@@ -97,6 +97,18 @@ public interface FakeSwap extends SwapApi {
     }
 
     @Override
+    default Reply<Outcome<Done>> moveAliases(String from, List<String> removed, List<NewAlias> added) {
+        if (!cluster().indices.containsKey(from)) {
+            return missing(from);
+        }
+        Reply<Outcome<Done>> reply = swap(List.of(), added);
+        if (reply.equals(accepted(new Done()))) {
+            removed.forEach(cluster().indices.get(from).aliases::remove);
+        }
+        return reply;
+    }
+
+    @Override
     default Reply<Outcome<Done>> reserveNames(String template, List<String> names) {
         if (cluster().reservations.entrySet().stream()
                 .anyMatch(

@@ -12,6 +12,7 @@ import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpecBuilder;
 import dev.shardwright.api.snapshot.MigrationStatus;
+import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.base.connection.TargetClusters;
@@ -25,6 +26,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.migration.documents.OperatorPod;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
@@ -50,9 +52,9 @@ import java.util.stream.Stream;
 /** A Migration that copies documents, in virtual time. Its pod does each order at once, and again after a restart. */
 final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> {
     final FakeElasticsearch source = new FakeElasticsearch(clock);
-    final FakeElasticsearch target = new FakeElasticsearch(clock);
+    final FakeElasticsearch target;
     final FakeLayouts sourceLayouts = new FakeLayouts(source);
-    final FakeLayouts targetLayouts = new FakeLayouts(target);
+    final FakeLayouts targetLayouts;
     final FakeWorkflowKubernetes kubernetes = new FakeWorkflowKubernetes(operator);
     /** What the pod reports in place of doing an order with indices. */
     Function<CopyOrder, Optional<CopyReport.State>> trouble = order -> Optional.empty();
@@ -73,7 +75,24 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
 
     /** @param spec lines of YAML */
     DocumentWorld(long seed, String... spec) {
-        super(new SimulatedOperator(new VirtualClock(), seed), migration(spec));
+        this(seed, migration(spec));
+    }
+
+    /** With a Migration as a ClusterContent creates it for copyFrom. */
+    static DocumentWorld withinOneCluster(long seed, String old, NewIndex next) {
+        Migration migration = migration("cutover: {move: Proceed}", "indexSettings: {refresh_interval: '-1'}");
+        migration.setSpec(MigrationSpecBuilder.builder(migration.getSpec())
+                .source(migration.getSpec().target())
+                .indices(List.of(old))
+                .newIndex(next)
+                .build());
+        return new DocumentWorld(seed, migration);
+    }
+
+    private DocumentWorld(long seed, Migration migration) {
+        super(new SimulatedOperator(new VirtualClock(), seed), migration);
+        target = migration.getSpec().replacesIndex() ? source : new FakeElasticsearch(clock);
+        targetLayouts = migration.getSpec().replacesIndex() ? sourceLayouts : new FakeLayouts(target);
         Application.install(sourceDefinitions);
         kubernetes.link = Migrations.SOURCE;
         kubernetes.secondLink = Migrations.TARGET;
@@ -120,6 +139,15 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
         } else if (object instanceof ClusterContent content) {
             content.setStatus(Json.convert(status, ClusterContentStatus.class));
         }
+    }
+
+    /** As after a recovery in a new Kubernetes, where the Migration is created again. */
+    void loseKubernetesAndControlIndex() {
+        target.indices.remove(new CopyJob(resource).controlIndex());
+        Stream.of(Job.class, ElasticUser.class, ClusterContent.class)
+                .forEach(kind -> kubernetes.stored(kind).clear());
+        putBack(PutBack.FromGit);
+        restartPod();
     }
 
     void restartPod() {
@@ -180,7 +208,7 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
                 }
             }
             assertThat(to.settings).doesNotContainKeys("index.default_pipeline", Application.POLICY);
-            if (!to.uuid.equals("theirs") && !to.documents.equals(from.documents)) {
+            if (!index.keepsMappings() && !to.documents.equals(from.documents)) {
                 assertThat(targetLayouts.mappingsOf(to).path("properties"))
                         .as("the fields of %s when it gets documents", to.name)
                         .containsAll(sourceLayouts.mappingsOf(from).path("properties"));
@@ -206,7 +234,8 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
     private Workflow<MigrationStatus> workflow(WorkflowRun<Migration, MigrationStatus> run) {
         DataApi old = sourceLayouts.addedTo(sourceDefinitions.clientFor(source, operator), operator);
         DataApi next = targetLayouts.addedTo(targetDefinitions.clientFor(target, operator), operator);
-        TargetClusters clusters = new TargetClusters(endpoint -> endpoint.name().contains("old") ? old : next);
+        TargetClusters clusters = new TargetClusters(
+                endpoint -> source != target && endpoint.name().contains("old") ? old : next);
         if (run.resource().isMarkedForDeletion()) {
             return new MigrationDeletion(run, references, clusters);
         }

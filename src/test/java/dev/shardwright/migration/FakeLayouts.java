@@ -45,6 +45,11 @@ final class FakeLayouts implements LayoutApi {
     /** How many nested documents an index has. */
     final Map<String, Integer> nested = new HashMap<>();
 
+    /** What the templates of the user give to each index. */
+    ObjectNode ofTemplates = JsonNodeFactory.instance.objectNode();
+
+    long bytes = 1000;
+
     private final FakeElasticsearch cluster;
 
     FakeLayouts(FakeElasticsearch cluster) {
@@ -145,6 +150,16 @@ final class FakeLayouts implements LayoutApi {
         return body.toString().contains("knn_vector")
                 ? refused(400, "mapper_parsing_exception", "No handler for type [knn_vector] declared on field [v]")
                 : accepted(new Done());
+    }
+
+    @Override
+    public Reply<Outcome<JsonNode>> fromTemplates(String name) {
+        return accepted(templates.isEmpty() ? ofTemplates.deepCopy() : JsonNodeFactory.instance.objectNode());
+    }
+
+    @Override
+    public Reply<Outcome<Long>> primaryBytes(String name) {
+        return of(name, index -> accepted(bytes));
     }
 
     @Override

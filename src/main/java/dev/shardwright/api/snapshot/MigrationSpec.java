@@ -26,7 +26,7 @@ import java.util.Map;
         value = "!has(self.method) || self.method != 'Documents' || has(self.target.clusterRef)",
         message = "with method Documents, the target must be an ElasticCluster: set target.clusterRef")
 @ValidationRule(
-        value = "!has(self.source.clusterRef) || !has(self.target.clusterRef)"
+        value = "has(self.newIndex) || !has(self.source.clusterRef) || !has(self.target.clusterRef)"
                 + " || self.source.clusterRef.name != self.target.clusterRef.name",
         message = "source and target are the same cluster")
 @ValidationRule(
@@ -36,6 +36,12 @@ import java.util.Map;
 @ValidationRule(
         value = "!has(self.cutover) || self.verification != 'None'",
         message = "a cutover needs a comparison: set verification to Counts or CountsAndSamples, or remove cutover")
+@ValidationRule(
+        value = "!has(self.newIndex) || (has(self.method) && self.method == 'Documents' && has(self.source.clusterRef)"
+                + " && has(self.target.clusterRef) && self.source.clusterRef.name == self.target.clusterRef.name"
+                + " && has(self.indices) && size(self.indices) == 1 && !has(self.rename)"
+                + " && has(self.cutover) && self.cutover.move == 'Proceed' && !has(self.cutover.service))",
+        message = "the operator sets newIndex for copyFrom in a ClusterContent: make the change there")
 public record MigrationSpec(
         @Reported @Required @JsonPropertyDescription("The cluster from which the documents are copied.")
         MigrationSide source,
@@ -122,7 +128,13 @@ public record MigrationSpec(
         @JsonPropertyDescription("With method Documents: changes to the pod template of the Job, such as tolerations,"
                 + " resources and imagePullSecrets, merged as in an ElasticCluster. The name of the container is copy. A"
                 + " change replaces the pods, and they continue the copy.")
-        Map<String, Object> podTemplate) {
+        Map<String, Object> podTemplate,
+
+        @Reported
+        @JsonPropertyDescription(
+                "Set by the operator for copyFrom in a ClusterContent: the index that takes the place of"
+                        + " the one in indices, in the same cluster.")
+        NewIndex newIndex) {
 
     public enum Method {
         Snapshots,
@@ -137,6 +149,11 @@ public record MigrationSpec(
 
     public boolean copiesDocuments() {
         return method == Method.Documents;
+    }
+
+    /** Whether it copies one index to a new one in the same cluster. */
+    public boolean replacesIndex() {
+        return newIndex != null;
     }
 
     public boolean onlyChecks() {

@@ -173,8 +173,8 @@ public record RestoreSpec(
         @JsonPropertyDescription(RATE_DESCRIPTION)
         String maxBytesPerSec) {
 
-    static final String RATE = "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')";
-    static final String RATE_MESSAGE =
+    public static final String RATE = "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')";
+    public static final String RATE_MESSAGE =
             "maxBytesPerSec must be a whole number with kb, mb or gb, for example 200mb, or unlimited";
     static final String RATE_DESCRIPTION =
             "How fast each node copies shards during the restore, for example 200mb, or unlimited. It is the"

@@ -15,8 +15,12 @@ import dev.shardwright.migration.documents.plan.OrderProgress;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The hidden index of the target with the ledger, the order, and the reports of the pods. */
-record ControlIndex(TargetCluster target, String name) {
+/**
+ * The hidden index of the target with the ledger, the order, and the reports of the pods.
+ *
+ * @param template the name of the empty template that exists while the Migration creates indices
+ */
+record ControlIndex(TargetCluster target, String name, String template) {
     private static final String BODY = """
             {"settings": {"index.hidden": true, "index.number_of_shards": 1, "index.auto_expand_replicas": "0-1"},
              "mappings": {"dynamic": false}}""";

@@ -4,9 +4,11 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
+import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.order.CopyOrder;
@@ -47,7 +49,13 @@ public final class DocumentCopy {
         this.source = source;
         this.target = target;
         this.workers = workers;
-        this.control = new ControlIndex(target, workers.job().controlIndex());
+        String index = workers.job().controlIndex();
+        // The next Migration for the same new index must find a template that this one has left.
+        String template = migration.getSpec().replacesIndex()
+                ? NoUserData.MIGRATION
+                        + Digest.shortOf(migration.getSpec().newIndex().name())
+                : index;
+        this.control = new ControlIndex(target, index, template);
         this.wanted = new WantedCopies(migration.getSpec(), source, new VectorRule(() -> target.ask(DataApi::identity)
                 .version()));
     }
@@ -72,6 +80,13 @@ public final class DocumentCopy {
         if (server.version().startsWith("7.")) {
             obstacles.add("the target runs " + server.version()
                     + ", and method Documents needs version 8 or later: upgrade it");
+        }
+        if (migration.getSpec().replacesIndex()) {
+            Findings found = new NewIndexCheck(target, wanted)
+                    .of(migration.getSpec().indices().getFirst(), server);
+            indexSwitch().obstacle().ifPresent(obstacles::add);
+            obstacles.addAll(found.obstacles());
+            return new Findings(obstacles, found.remarks());
         }
         Selection selection = wanted.selection();
         Optional<String> tooMany = CopyObstacles.tooMany(selection);
@@ -201,6 +216,12 @@ public final class DocumentCopy {
      * @return false if that was denied, so that there is no order
      */
     public boolean order(int number, CopyOrder.Task task, Predicate<LostCopies> mayCopyAgain) {
+        if (migration.getSpec().replacesIndex()) {
+            refuse(indexSwitch().conflict().stream().toList());
+            if (task != CopyOrder.Task.Finish) {
+                takeBackEarlierAttempt();
+            }
+        }
         Selection selection = wanted.selection();
         CopyObstacles.tooMany(selection).ifPresent(why -> refuse(List.of(why)));
         List<WantedCopy> copies = wanted.of(selection).stream()
@@ -212,7 +233,10 @@ public final class DocumentCopy {
         CopyUpdates updates = new CopyUpdates(target, control, view);
         List<WantedCopy> due = copies.stream().filter(updates::isDue).toList();
         for (WantedCopy copy : due) {
-            if (!updates.update(copy)) {
+            if (migration.getSpec().replacesIndex()) {
+                // The documents that it has were indexed under the earlier definition.
+                lost = lost.with(copy.target(), "its templates have changed, or it was closed");
+            } else if (!updates.update(copy)) {
                 lost = lost.with(copy.target(), "its copy cannot get the new mappings or settings of the source");
             }
         }
@@ -225,8 +249,8 @@ public final class DocumentCopy {
                 target.deleteIndex(index, why);
             }
         });
-        CopyLedger prepared =
-                new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view()).prepare(copies);
+        CopyLedger prepared = new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view())
+                .prepare(copies, !migration.getSpec().replacesIndex());
         if (task == CopyOrder.Task.Compare) {
             handOver().noteWriteBlocks(copies);
         }
@@ -248,7 +272,24 @@ public final class DocumentCopy {
         return true;
     }
 
-    private static CopyOrder.IndexCopy indexCopy(WantedCopy copy, CopyLedger ledger) {
+    /** Removes what an interrupted copy within one cluster has left, and what would be in the way of the next round. */
+    public void takeBackEarlierAttempt() {
+        Optional<String> known =
+                control.ledger().entry(migration.getSpec().newIndex().name()).map(CopyLedger.Entry::targetUuid);
+        if (known.isEmpty()) {
+            // After a recovery, the pods would take the next order for one that they have done.
+            workers.stop();
+            TargetCopies.removeTemplate(target, control);
+        }
+        indexSwitch().takeBackEarlierAttempt(known);
+        indexSwitch().removePipelines();
+    }
+
+    public IndexSwitch indexSwitch() {
+        return new IndexSwitch(migration.getSpec(), target);
+    }
+
+    private CopyOrder.IndexCopy indexCopy(WantedCopy copy, CopyLedger ledger) {
         CopyLedger.Entry entry = ledger.entry(copy.target()).orElseThrow();
         return new CopyOrder.IndexCopy(
                 copy.name(),
@@ -257,7 +298,7 @@ public final class DocumentCopy {
                 copy.translation().tracksChanges(),
                 copy.target(),
                 entry.targetUuid(),
-                !entry.own(),
+                !entry.own() || migration.getSpec().replacesIndex(),
                 copy.source().revision(),
                 ledger.historiesOf(entry));
     }

@@ -38,8 +38,13 @@ final class TargetCopies {
         this.ledger = view.ledger();
     }
 
-    /** No copy may have an obstacle, or have to be replaced. Each step can be repeated: an index whose entry was not written yet is empty. */
-    CopyLedger prepare(List<WantedCopy> copies) {
+    /**
+     * No copy may have an obstacle, or have to be replaced. Each step can be repeated: an index whose entry was not written
+     * yet is empty.
+     *
+     * @param withAliases false within one cluster, where clients would reach the copy through them
+     */
+    CopyLedger prepare(List<WantedCopy> copies, boolean withAliases) {
         List<WantedCopy> missing = new ArrayList<>();
         for (WantedCopy copy : copies) {
             switch (view.use(copy)) {
@@ -55,7 +60,9 @@ final class TargetCopies {
             }
         }
         create(missing);
-        setAliases(copies, missing);
+        if (withAliases) {
+            setAliases(copies, missing);
+        }
         if (!ledger.equals(view.ledger())) {
             control.write(ledger);
         }
@@ -74,7 +81,7 @@ final class TargetCopies {
             ObjectNode template = JsonNodeFactory.instance.objectNode().put("priority", PRIORITY);
             names.forEach(template.putArray("index_patterns")::add);
             target.require(
-                    api -> api.contentApi().putObject(ContentKind.IndexTemplate, control.name(), template, false));
+                    api -> api.contentApi().putObject(ContentKind.IndexTemplate, control.template(), template, false));
         }
         try {
             if (lacksControl) {
@@ -107,7 +114,7 @@ final class TargetCopies {
     }
 
     static void removeTemplate(TargetCluster target, ControlIndex control) {
-        target.require(api -> api.contentApi().deleteObject(ContentKind.IndexTemplate, control.name()));
+        target.require(api -> api.contentApi().deleteObject(ContentKind.IndexTemplate, control.template()));
     }
 
     private void remember(WantedCopy copy, String uuid, boolean own, Map<String, ObjectNode> aliases) {

@@ -1,15 +1,16 @@
 package dev.shardwright.migration.documents;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.kubernetes.Json;
 import dev.shardwright.migration.documents.plan.IndexTranslation;
+import dev.shardwright.migration.documents.plan.NewIndexBody;
 import dev.shardwright.migration.documents.plan.VectorRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.migration.plan.IgnoredSettings;
@@ -41,6 +42,9 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
 
     /** Reads the mappings of only some of them. */
     List<WantedCopy> of(Selection selection, Predicate<String> isNeeded) {
+        if (spec.replacesIndex()) {
+            return replacement(selection, isNeeded);
+        }
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
         Map<String, Optional<String>> streams = new LinkedHashMap<>();
         new TreeMap<>(selection.members())
@@ -69,11 +73,33 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
         return copies;
     }
 
+    /** The one copy of a Migration within a cluster; none while its old index is missing or closed. */
+    private List<WantedCopy> replacement(Selection selection, Predicate<String> isNeeded) {
+        String old = spec.indices().getFirst();
+        if (!isNeeded.test(old)
+                || selection.indices().stream()
+                        .noneMatch(index -> index.open() && index.name().equals(old))) {
+            return List.of();
+        }
+        IndexDefinition layout = source.require(api -> api.layoutApi().layout(old));
+        IndexTranslation translation = newIndex().duringCopy(layout);
+        vectors.keepVectors(translation, layout);
+        return List.of(new WantedCopy(layout, translation, spec.newIndex().name(), Optional.empty(), meanwhile()));
+    }
+
+    NewIndexBody newIndex() {
+        return newIndex(spec, source);
+    }
+
+    static NewIndexBody newIndex(MigrationSpec spec, TargetCluster cluster) {
+        return NewIndexBody.of(spec.newIndex(), cluster.require(api -> api.layoutApi()
+                .fromTemplates(spec.newIndex().name())));
+    }
+
     /** The settings of the copies during the first copy, flat. */
     ObjectNode meanwhile() {
-        ObjectNode flat = JsonNodeFactory.instance.objectNode();
-        flatten("", Json.tree(Objects.requireNonNullElse(spec.indexSettings(), RestoreSpec.FASTEST_SETTINGS)), flat);
-        return flat;
+        return IndexBodies.flatSettings(
+                Json.tree(Objects.requireNonNullElse(spec.indexSettings(), RestoreSpec.FASTEST_SETTINGS)));
     }
 
     /** The server refuses an index whose writes would wait for more copies than it has. */
@@ -81,15 +107,5 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
         return index.settings().path("index.write.wait_for_active_shards").asInt() > 1
                 ? meanwhile.deepCopy().without("index.number_of_replicas")
                 : meanwhile;
-    }
-
-    private static void flatten(String key, JsonNode value, ObjectNode flat) {
-        if (value.isObject()) {
-            value.properties()
-                    .forEach(part ->
-                            flatten(key.isEmpty() ? part.getKey() : key + "." + part.getKey(), part.getValue(), flat));
-        } else {
-            flat.set(key.startsWith("index.") ? key : "index." + key, value);
-        }
     }
 }

@@ -1,13 +1,12 @@
 package dev.shardwright.migration.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -43,23 +42,7 @@ record NextIndex(Optional<JsonNode> stream, ObjectNode content, Optional<String>
     private static void add(ObjectNode content, JsonNode template) {
         for (String part : PARTS) {
             if (template.get(part) instanceof ObjectNode values && !values.isEmpty()) {
-                merge(content.withObjectProperty(part), values);
-            }
-        }
-    }
-
-    /** A later template replaces a field with a type as a whole, and adds to the dynamic templates. */
-    private static void merge(ObjectNode into, ObjectNode later) {
-        for (Map.Entry<String, JsonNode> entry : later.properties()) {
-            JsonNode earlier = into.get(entry.getKey());
-            if (earlier instanceof ObjectNode inner
-                    && entry.getValue() instanceof ObjectNode more
-                    && (more.has("properties") || !more.path("type").isTextual())) {
-                merge(inner, more);
-            } else if (earlier instanceof ArrayNode list && entry.getKey().equals("dynamic_templates")) {
-                entry.getValue().forEach(rule -> list.add(rule.<JsonNode>deepCopy()));
-            } else {
-                into.set(entry.getKey(), entry.getValue().deepCopy());
+                content.set(part, IndexBodies.overTemplates(content.path(part), values));
             }
         }
     }

@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Which templates a server applies to a new index or data stream. */
-final class TemplateRule {
+public final class TemplateRule {
     private TemplateRule() {}
 
     /** The matching index template with the highest priority. If there is one, no other template applies. */
-    static Optional<String> indexTemplate(Map<String, JsonNode> templates, String index) {
+    public static Optional<String> indexTemplate(Map<String, JsonNode> templates, String index) {
         return matching(templates, index).stream()
                 .max(Comparator.comparingLong(
                         name -> templates.get(name).path("priority").asLong()));

@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.shrink;
 
 import dev.shardwright.api.snapshot.ApplicationData;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Plural;
@@ -48,7 +49,9 @@ public final class Amounts {
             Optional<Map<String, Long>> sizes) {
         Set<String> uncounted = new HashSet<>();
         long documents = 0;
-        for (String index : indices) {
+        List<String> counted =
+                indices.stream().filter(index -> !isSecondCopy(index, counts)).toList();
+        for (String index : counted) {
             IndexCount count = counts.get(index);
             if (count != null && count.before() != null) {
                 documents += count.before();
@@ -65,13 +68,30 @@ public final class Amounts {
         return new ApplicationData(
                 Timestamps.text(snapshot.start().orElse(Instant.EPOCH)),
                 snapshot.metadata().get(SnapshotMetadata.SELECTION),
-                indices.size(),
+                counted.size(),
                 uncounted.size(),
                 documents,
-                sizes.map(all -> indices.stream()
+                sizes.map(all -> counted.stream()
                                 .mapToLong(index -> all.getOrDefault(index, 0L))
                                 .sum())
                         .orElse(null));
+    }
+
+    /** Of an index and its copy by copyFrom, only the one in use counts. So the deletion of the other is no drop. */
+    private static boolean isSecondCopy(String index, Map<String, IndexCount> counts) {
+        return other(index, CopyMarkers.COPY_FROM, counts).isPresent()
+                || other(index, CopyMarkers.COPY_TO, counts)
+                        .filter(copy ->
+                                other(copy, CopyMarkers.COPY_FROM, counts).isEmpty())
+                        .isPresent();
+    }
+
+    /** The index of the same snapshot that a marker names. */
+    private static Optional<String> other(String index, String marker, Map<String, IndexCount> counts) {
+        return Optional.ofNullable(counts.get(index))
+                .map(IndexCount::origin)
+                .flatMap(origin -> origin.filter(marker))
+                .filter(counts::containsKey);
     }
 
     /** Whether it is known to have no documents. */

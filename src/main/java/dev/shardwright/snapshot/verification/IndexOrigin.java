@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.index.PolicyState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -70,5 +71,10 @@ public record IndexOrigin(
                 allocation,
                 Boolean.parseBoolean(index.settings().get(BLOCK)),
                 Mount.of(index).orElse(null));
+    }
+
+    /** The value of an allocation filter, by the whole name of its setting. */
+    public Optional<String> filter(String setting) {
+        return Optional.ofNullable(allocation.get(setting.substring(ALLOCATION.length())));
     }
 }

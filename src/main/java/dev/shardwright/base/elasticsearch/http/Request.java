@@ -99,6 +99,11 @@ public record Request<T>(Call<T> call, ExpectedError<T> errors, Limits.Kind kind
         return send("POST", path, Optional.of(json), StrictJson.of(answer), meaning);
     }
 
+    /** A POST without a body. */
+    public static <A, T> Request<T> post(String path, Class<A> answer, Function<A, T> meaning) {
+        return send("POST", path, Optional.empty(), StrictJson.of(answer), meaning);
+    }
+
     public static <A, T> Request<T> delete(String path, Class<A> answer, Function<A, T> meaning) {
         return send("DELETE", path, Optional.empty(), StrictJson.of(answer), meaning);
     }

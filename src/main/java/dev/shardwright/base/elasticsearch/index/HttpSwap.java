@@ -54,13 +54,28 @@ public interface HttpSwap extends SwapApi {
 
     @Override
     default Reply<Outcome<Done>> swap(List<String> deleted, List<NewAlias> added) {
+        ArrayNode actions = JsonNodeFactory.instance.arrayNode();
+        deleted.forEach(index -> actions.addObject().putObject("remove_index").put("index", index));
+        return addAliases(added, actions, deleted);
+    }
+
+    @Override
+    default Reply<Outcome<Done>> moveAliases(String from, List<String> removed, List<NewAlias> added) {
+        ArrayNode actions = JsonNodeFactory.instance.arrayNode();
+        removed.forEach(alias ->
+                actions.addObject().putObject("remove").put("index", from).put("alias", alias));
+        return addAliases(added, actions, List.of(from));
+    }
+
+    /** @param others further actions of the same request, about these indices */
+    private Reply<Outcome<Done>> addAliases(List<NewAlias> added, ArrayNode others, List<String> indices) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode actions = body.putArray("actions");
         added.forEach(alias -> actions.addObject()
                 .set(
                         "add",
                         alias.options().deepCopy().put("index", alias.index()).put("alias", alias.alias())));
-        deleted.forEach(index -> actions.addObject().putObject("remove_index").put("index", index));
+        actions.addAll(others);
         Request<Done> request = Request.post("/_aliases" + TIMEOUTS, body.toString(), Swapped.class, answer -> {
             MalformedAnswerException.require(answer.acknowledged(), "not every node has acknowledged the change");
             return new Done();
@@ -68,7 +83,7 @@ public interface HttpSwap extends SwapApi {
         return client().askRefusable(
                         Kind.SLOW,
                         request,
-                        Stream.concat(deleted.stream(), added.stream().map(NewAlias::index))
+                        Stream.concat(indices.stream(), added.stream().map(NewAlias::index))
                                 .toArray(String[]::new));
     }
 

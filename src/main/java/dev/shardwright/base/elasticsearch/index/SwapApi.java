@@ -25,6 +25,9 @@ public interface SwapApi {
     /** Deletes indices and adds aliases to others in one step. Nothing is changed if one of the indices is missing. */
     Reply<Outcome<Done>> swap(List<String> deleted, List<NewAlias> added);
 
+    /** Takes these aliases off an index, and adds aliases to others, in one step. */
+    Reply<Outcome<Done>> moveAliases(String from, List<String> removed, List<NewAlias> added);
+
     /**
      * Adds an index template with which only a clone or a restore can create indices of these names. It is refused if
      * another reservation has one of the names.

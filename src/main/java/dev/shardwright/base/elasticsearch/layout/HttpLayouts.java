@@ -81,14 +81,39 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     public Reply<Outcome<Done>> tryIndex(ObjectNode body) {
         ObjectNode template = object().put("priority", RARE_PRIORITY);
         template.putArray("index_patterns").add("shardwright-simulated-index");
-        template.set("template", body);
+        ObjectNode simulated = body.deepCopy();
+        // The server simulates one shard, which no index with this setting can have.
+        simulated.withObjectProperty("settings").remove("index.routing_partition_size");
+        template.set("template", simulated);
         return client.ask(Request.post(
                         "/_index_template/_simulate?master_timeout=20s&filter_path=template.settings",
                         template.toString(),
                         LayoutJson.Simulated.class,
-                        simulated -> new Done())
+                        answer -> new Done())
                 .as(Kind.SLOW)
                 .refusable());
+    }
+
+    @Override
+    public Reply<Outcome<JsonNode>> fromTemplates(String name) {
+        return client.askRefusable(
+                Kind.SLOW,
+                Request.post(
+                        "/_index_template/_simulate_index" + path(name) + "?master_timeout=20s&filter_path=template",
+                        ObjectNode.class,
+                        simulated -> simulated.path("template")),
+                name);
+    }
+
+    @Override
+    public Reply<Outcome<Long>> primaryBytes(String index) {
+        return client.askRefusable(
+                Kind.SLOW,
+                Request.get(
+                        path(index) + "/_stats/store?filter_path=_all.primaries.store.size_in_bytes",
+                        ObjectNode.class,
+                        sizes -> sizes.at("/_all/primaries/store/size_in_bytes").asLong()),
+                index);
     }
 
     @Override

@@ -23,6 +23,12 @@ public interface LayoutApi {
      */
     Reply<Outcome<Done>> tryIndex(ObjectNode body);
 
+    /** The settings, mappings and aliases that the index templates give to a new index of this name. */
+    Reply<Outcome<JsonNode>> fromTemplates(String name);
+
+    /** The size of the primary shards of an index, as far as they have answered. */
+    Reply<Outcome<Long>> primaryBytes(String index);
+
     /** Refused if the name is taken. The server adds what its templates have for this name. */
     Reply<Outcome<Done>> createIndex(String name, ObjectNode body);
 

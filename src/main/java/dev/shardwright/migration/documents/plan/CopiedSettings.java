@@ -3,13 +3,13 @@ package dev.shardwright.migration.documents.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.ModernAnalysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The settings that the copy of an index gets. A setting that is not listed here stays, so that the target judges it.
@@ -17,17 +17,8 @@ import java.util.stream.Stream;
  * @param remarks each without its period
  */
 record CopiedSettings(ObjectNode settings, List<String> remarks) {
-    /** What a server sets by itself, and what describes only the files or the state of this index. */
-    private static final List<String> OF_THE_SOURCE = patterns("""
-            uuid creation_date creation_date_string provided_name version.* history.uuid format legacy.* blocks.*
-            resize.* shrink.* routing.allocation.initial_recovery.* verified_before_close verified_read_only
-            soft_deletes.* translog.retention.* frozen search.throttled store.snapshot.* xpack.* dimensions
-            mapping.single_type replication.type remote_store.* searchable_snapshot.* tiering.* ultrawarm.*
-            knn.derived_source.* derived_source.* logsdb.sort_on_* logsdb.add_host_name_field
-            allocation.existing_shards_allocator shard_limit.group routing.allocation.disk.watermark.ignore""");
-
     /** What a user has chosen, and the target does not have. */
-    private static final List<String> NOT_ON_THE_TARGET = patterns("""
+    private static final List<String> NOT_ON_THE_TARGET = IndexBodies.settingPatterns("""
             routing.allocation.include.* routing.allocation.exclude.* routing.allocation.require.* data_path
             mapper.dynamic ttl.* shadow_replicas shared_filesystem* max_adjacency_matrix_filters
             force_memory_term_dictionary indexing.slowlog.level search.slowlog.level
@@ -38,17 +29,13 @@ record CopiedSettings(ObjectNode settings, List<String> remarks) {
     static final String TIERS = "index.routing.allocation.include._tier_preference";
     private static final Set<String> CODECS = Set.of("default", "best_compression");
 
-    private static List<String> patterns(String names) {
-        return Stream.of(names.split("\\s+")).map("index."::concat).toList();
-    }
-
     static CopiedSettings of(ObjectNode source, Predicate<String> ignored) {
         ObjectNode kept = source.objectNode();
         List<String> leftOut = new ArrayList<>();
         for (Map.Entry<String, JsonNode> setting : source.properties()) {
             String key = setting.getKey();
             JsonNode value = setting.getValue();
-            if (value.isNull() || !key.startsWith("index.") || isIn(OF_THE_SOURCE, key)) {
+            if (value.isNull() || !key.startsWith("index.") || IndexBodies.isOfOneIndex(key)) {
                 continue;
             }
             if (ignored.test(key) || isLeftOut(key, value.asText())) {
@@ -72,11 +59,7 @@ record CopiedSettings(ObjectNode settings, List<String> remarks) {
             case "index.disable_sequence_numbers" -> value.equals("true");
             case "index.codec" -> !CODECS.contains(value);
             case "index.query.default_field" -> value.equals("_all");
-            default -> isIn(NOT_ON_THE_TARGET, key);
+            default -> NOT_ON_THE_TARGET.stream().anyMatch(pattern -> Wildcards.match(pattern, key));
         };
-    }
-
-    private static boolean isIn(List<String> patterns, String key) {
-        return patterns.stream().anyMatch(pattern -> Wildcards.match(pattern, key));
     }
 }

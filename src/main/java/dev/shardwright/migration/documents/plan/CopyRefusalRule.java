@@ -54,7 +54,7 @@ final class CopyRefusalRule {
         return index.settings().path("index.derived_source.enabled").asBoolean();
     }
 
-    private static List<String> incompleteSource(IndexDefinition index, JsonNode typeless) {
+    static List<String> incompleteSource(IndexDefinition index, JsonNode typeless) {
         List<String> reasons = new ArrayList<>();
         JsonNode source = typeless.path("_source");
         if (!source.path("enabled").asBoolean(true)

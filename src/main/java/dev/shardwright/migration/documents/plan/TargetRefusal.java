@@ -19,11 +19,7 @@ public final class TargetRefusal {
 
     /** The server names only the first problem of an index. */
     public static String describe(String index, JsonNode mappings, ErrorResponse error) {
-        List<String> texts = new ArrayList<>(List.of(error.reason()));
-        error.causes()
-                .forEach(cause ->
-                        texts.add(cause.substring(cause.indexOf(": ") + 1).strip()));
-        String all = String.join("\n", texts);
+        String all = String.join("\n", texts(error));
         String start = "Index " + index + ": ";
         String ownIndex =
                 " Create the empty index " + index + " on the target, with mappings and analyzers that it has.";
@@ -42,9 +38,20 @@ public final class TargetRefusal {
             return start + "the target does not accept the setting " + setting.group(1)
                     + ". Add it to spec.ignoreIndexSettings.";
         }
-        // The outer errors are about the simulated template.
-        return start + "the target refuses its mappings or settings: "
-                + texts.getLast().replaceFirst("[.]$", "") + "." + ownIndex;
+        return start + "the target refuses its mappings or settings: " + cause(error) + "." + ownIndex;
+    }
+
+    /** The innermost error, without its period. The outer ones are about the simulated template. */
+    public static String cause(ErrorResponse error) {
+        return texts(error).getLast().replaceFirst("[.]$", "");
+    }
+
+    private static List<String> texts(ErrorResponse error) {
+        List<String> texts = new ArrayList<>(List.of(error.reason()));
+        error.causes()
+                .forEach(cause ->
+                        texts.add(cause.substring(cause.indexOf(": ") + 1).strip()));
+        return texts;
     }
 
     /** The server names no field of an analyzer, and only the last part of the name of a field with a type. */

@@ -29,7 +29,7 @@ public record WantedCopy(
         ObjectNode meanwhile) {
 
     private static final String POLICY = "index.lifecycle.name";
-    private static final List<String> PIPELINES = List.of("index.default_pipeline", "index.final_pipeline");
+    public static final List<String> PIPELINES = List.of("index.default_pipeline", "index.final_pipeline");
     private static final String BACKING = ".ds-";
 
     /**

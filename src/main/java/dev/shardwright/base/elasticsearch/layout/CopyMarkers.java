@@ -1,0 +1,35 @@
+package dev.shardwright.base.elasticsearch.layout;
+
+import dev.shardwright.base.elasticsearch.selection.CopyName;
+import dev.shardwright.base.kubernetes.Digest;
+
+/**
+ * The markers on an index and on its copy in the same cluster. They are a part of the indices, so each snapshot has the
+ * state that fits its documents. The two settings are filters for an attribute that no node has, and have no effect.
+ */
+public final class CopyMarkers {
+    /** The setting of a copy until it is finished. Its value is the name of the old index. */
+    public static final String COPY_FROM = "index.routing.allocation.exclude.shardwright_copy_from";
+
+    /** The setting of an old index whose writes are blocked for a copy. Its value is the name of the copy. */
+    public static final String COPY_TO = "index.routing.allocation.exclude.shardwright_copy_to";
+
+    /** The key in the _meta of a copy that lists all indices whose place it has taken. */
+    public static final String EARLIER = "shardwright_copied_from";
+
+    public static final String HIDDEN = "index.hidden";
+
+    private static final String SWITCHED = ".shardwright.switched.";
+
+    private CopyMarkers() {}
+
+    /** The hidden alias that a copy gets in the request that moves the aliases, and has until it is finished. */
+    public static String switchedAlias(String copy) {
+        return SWITCHED + Digest.shortOf(copy) + CopyName.END;
+    }
+
+    /** Whether an alias is such a marker, and not one of an application. */
+    public static boolean isMarker(String alias) {
+        return alias.startsWith(SWITCHED);
+    }
+}

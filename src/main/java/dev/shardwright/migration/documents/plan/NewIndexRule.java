@@ -1,0 +1,184 @@
+package dev.shardwright.migration.documents.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.kubernetes.Plural;
+import dev.shardwright.base.kubernetes.Quantities;
+import dev.shardwright.base.kubernetes.ShortList;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Decides whether an index can take the place of another one in its cluster. Each text is a whole sentence. */
+public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
+    private static final int MOST_NAMES = 20;
+    private static final String WINDOW = "index.max_result_window";
+    private static final String SOURCE_MODE = "index.mapping.source.mode";
+    private static final int PAGE = 10_000;
+
+    /** Why the documents of an index cannot be read, or its aliases cannot be moved. */
+    static List<String> refusals(IndexDefinition old) {
+        List<String> reasons = new ArrayList<>();
+        CopyRefusalRule.incompleteSource(old, old.mappings())
+                .forEach(why -> reasons.add(why + ". Remove copyFrom, and fill the new index from the original data"));
+        if (hasOwnIds(old.settings())) {
+            reasons.add(
+                    "the documents of an index with this index.mode cannot be copied by their IDs. Remove copyFrom");
+        }
+        if (old.settings().path(WINDOW).asInt(PAGE) < PAGE) {
+            reasons.add("the copy reads pages of " + PAGE + " documents. Raise " + WINDOW + " until it has ended");
+        }
+        Stream.of("index.blocks.read_only", "index.blocks.read")
+                .filter(block -> old.settings().path(block).asBoolean())
+                .forEach(block ->
+                        reasons.add(block + " keeps the operator from reading or switching it. Remove that block"));
+        return reasons.stream()
+                .map(why -> "Index " + old.name() + ": " + why + ".")
+                .toList();
+    }
+
+    private static boolean hasOwnIds(JsonNode settings) {
+        String mode = settings.path("index.mode").asText();
+        return mode.equals("time_series")
+                || mode.endsWith("columnar")
+                || settings.path("index.disable_sequence_numbers").asBoolean();
+    }
+
+    /**
+     * What prevents the start, besides the {@link #refusals} of the old index.
+     *
+     * @param major the major version of the cluster
+     */
+    public List<String> obstacles(int major) {
+        List<String> obstacles = new ArrayList<>();
+        if (next.takesNameOf(old.name()) && old.createdBefore(major - 1)) {
+            obstacles.add("This version cannot clone index " + old.name()
+                    + ", so its name cannot become an alias. Give it an alias"
+                    + " with another name, and let the application use that.");
+        }
+        if (old.aliases().propertyStream().map(Map.Entry::getKey).allMatch(CopyMarkers::isMarker)
+                && !next.takesNameOf(old.name())) {
+            obstacles.add("Index " + old.name()
+                    + " has no alias, so its clients cannot be switched. To let that name lead to " + next.name()
+                    + ", add it to the aliases there: {" + old.name() + ": {}}.");
+        }
+        IndexDefinition wanted =
+                new IndexDefinition(next.name(), "", 0, next.mappings(), next.settings(), next.aliases());
+        if (hasOwnIds(next.settings())
+                || !CopyRefusalRule.incompleteSource(wanted, next.mappings()).isEmpty()
+                || isSynthetic(wanted)) {
+            obstacles.add("Index " + next.name()
+                    + " would not return its documents as they were written, so they could not be"
+                    + " compared. Leave out the options of _source and index.mode, or with logsdb, set " + SOURCE_MODE
+                    + " to stored.");
+        }
+        VectorRule.obstacle(old, next).ifPresent(obstacles::add);
+        if (!next.mappings().has("dynamic") && !lackingFields().isEmpty()) {
+            obstacles.add(aboutFields()
+                    + " Declare them. Or set mappings.dynamic: with true, Elasticsearch chooses their types,"
+                    + " and with false, they cannot be searched.");
+        }
+        return obstacles;
+    }
+
+    private static boolean isSynthetic(IndexDefinition index) {
+        return index.mappings().at("/_source/mode").asText().equalsIgnoreCase("synthetic")
+                || index.settings()
+                        .path(SOURCE_MODE)
+                        .asText(index.settings().path("index.mode").asText().equals("logsdb") ? "synthetic" : "")
+                        .equalsIgnoreCase("synthetic");
+    }
+
+    /** What the old index has, and the new one does not get. */
+    public List<String> remarks() {
+        List<String> remarks = new ArrayList<>();
+        if (next.mappings().has("dynamic") && !lackingFields().isEmpty()) {
+            remarks.add(aboutFields());
+        }
+        SortedSet<String> settings = new TreeSet<>();
+        old.settings()
+                .propertyStream()
+                .filter(setting -> isChosen(setting.getKey(), setting.getValue().asText()))
+                .forEach(setting -> settings.add(groupOf(setting.getKey())));
+        next.settings().fieldNames().forEachRemaining(key -> settings.remove(groupOf(key)));
+        if (!settings.isEmpty()) {
+            remarks.add("Index " + next.name() + " lacks these analyzers and settings of " + old.name() + ": "
+                    + ShortList.of(settings, MOST_NAMES) + ".");
+        }
+        return remarks;
+    }
+
+    private static boolean isChosen(String key, String value) {
+        boolean isDefault = (key.startsWith("index.number_of_") && value.equals("1"))
+                || (key.equals(CopiedSettings.TIERS) && value.equals("data_content"));
+        return !isDefault && !IndexBodies.isOfOneIndex(key);
+    }
+
+    /** All settings of one analyzer, tokenizer or filter count as one. */
+    private static String groupOf(String setting) {
+        return setting.replaceFirst("^(index[.]analysis[.][^.]+[.][^.]+)[.].*", "$1");
+    }
+
+    private String aboutFields() {
+        return "Index " + next.name() + " lacks these fields of " + old.name() + ": "
+                + ShortList.of(lackingFields(), MOST_NAMES) + ".";
+    }
+
+    /** A field that the new index declares in another form, such as flattened, covers all that were below it. */
+    private SortedSet<String> lackingFields() {
+        SortedSet<String> declared = IndexBodies.fields(next.mappings());
+        SortedSet<String> lacking = IndexBodies.fields(old.mappings());
+        Set<String> wereObjects = new HashSet<>(declared);
+        wereObjects.removeAll(lacking);
+        lacking.removeIf(path -> declared.contains(path)
+                || !declared.subSet(path + ".", path + "/").isEmpty()
+                || IntStream.range(0, path.length())
+                        .anyMatch(i -> path.charAt(i) == '.' && wereObjects.contains(path.substring(0, i))));
+        return lacking;
+    }
+
+    /**
+     * Why the cluster has no room for the new index, and for the kept copy of the old one if that is needed.
+     *
+     * @param bytes of the primary shards of the old index
+     */
+    public Optional<String> lackOfRoom(long bytes, ClusterCapacity capacity) {
+        long copies = copies(next.settings(), capacity);
+        long shards = next.settings().path("index.number_of_shards").asLong(1) * (1 + replicas(next.settings()));
+        if (next.takesNameOf(old.name())) {
+            // The primary shards of a clone share the files of their originals.
+            copies += copies(old.settings(), capacity) - 1;
+            shards += old.shards() * (1 + replicas(old.settings()));
+        }
+        if (shards > capacity.shardsLeft()) {
+            return Optional.of(
+                    "The copy needs " + Plural.of(shards, "shard") + ", and cluster.max_shards_per_node leaves "
+                            + capacity.shardsLeft() + ". Add a data node, or raise that setting.");
+        }
+        if (bytes * copies > capacity.bytesBelowLow()) {
+            return Optional.of("The copy needs about " + Quantities.text(bytes * copies) + ", and the disks have "
+                    + Quantities.text(capacity.bytesBelowLow())
+                    + " left below the low disk watermark. Enlarge the volumes.");
+        }
+        return Optional.empty();
+    }
+
+    /** A replica without a node takes no room. */
+    private static long copies(JsonNode settings, ClusterCapacity capacity) {
+        return Math.min(1 + replicas(settings), Math.max(1, capacity.disks().size()));
+    }
+
+    private static long replicas(JsonNode settings) {
+        return settings.path("index.number_of_replicas").asLong(1);
+    }
+}

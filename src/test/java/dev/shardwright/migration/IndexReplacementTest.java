@@ -1,0 +1,347 @@
+package dev.shardwright.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.NewIndex;
+import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.elasticsearch.selection.CopyName;
+import dev.shardwright.fakes.FakeContent;
+import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.fakes.SimulatedOperator;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A Migration that fills the index goods-2 from goods-1 in the same cluster, and moves the aliases. */
+class IndexReplacementTest {
+    private static final String DEFINITION = "{mappings: {properties: {price: {type: long}}}, aliases: {goods: {}}}";
+
+    private DocumentWorld world;
+    private FakeIndex old;
+    private final Set<String> confirmed = new TreeSet<>(Set.of("1", "2", "3"));
+
+    private DocumentWorld declare(long seed, String definition) {
+        world = DocumentWorld.withinOneCluster(
+                seed,
+                "goods-1",
+                new NewIndex("shop", "goods-2", FakeContent.json(definition).toString()));
+        old = world.add("goods-1");
+        old.aliases.putAll(Map.of("goods", true, "search", false));
+        world.sourceLayouts.mappingsOf(old).setAll(FakeContent.json("properties: {price: {type: keyword}}"));
+        startShards();
+        return world;
+    }
+
+    private void startShards() {
+        world.source.copyShards();
+        world.clock.after(Duration.ofMillis(500), this::startShards);
+    }
+
+    private FakeIndex index(String name) {
+        return world.source.indices.get(name);
+    }
+
+    private List<FakeIndex> behind(String name) {
+        return world.source.indices.values().stream()
+                .filter(index -> index.aliases.containsKey(name) || index.name.equals(name))
+                .toList();
+    }
+
+    /** At each moment, the name leads to one index with all confirmed writes, and no pattern finds an unfinished copy. */
+    private void keepUsing(String name) {
+        world.clock.after(Duration.ofMillis(300), () -> {
+            keepUsing(name);
+            world.restartPod();
+            assertThat(behind(name)).hasSize(1);
+            FakeIndex index = behind(name).getFirst();
+            assertThat(index.documents.keySet()).isEqualTo(confirmed);
+            assertThat(index == index("goods-2") || index("goods-2") == null || index("goods-2").hidden)
+                    .isTrue();
+            if (index.isWritable()) {
+                String id = "at-" + world.clock.now();
+                index.write(id, "x");
+                confirmed.add(id);
+            }
+        });
+    }
+
+    private void assertSwitched() {
+        assertThat(world.result()).startsWith("True Switched");
+        assertThat(index("goods-2").hidden).isFalse();
+        assertThat(index("goods-2").isWritable()).isTrue();
+        assertThat(index("goods-2").settings).doesNotContainKeys(CopyMarkers.COPY_FROM, "index.refresh_interval");
+        assertThat(index("goods-2").documents.keySet()).isEqualTo(confirmed);
+        world.assertNothingIsLeft();
+    }
+
+    private void assertAsBefore() {
+        assertThat(behind("goods")).containsExactly(old);
+        assertThat(old.isWritable()).isTrue();
+        assertThat(old.hidden).isFalse();
+        assertThat(old.settings).doesNotContainKey(CopyMarkers.COPY_TO);
+    }
+
+    private void delete() {
+        Migration deleted = world.copy();
+        deleted.getMetadata().setDeletionTimestamp(world.instant().toString());
+        world.change(deleted);
+    }
+
+    @Test
+    void allAliasesMoveAndTheOldIndexStaysHiddenAndBlocked() {
+        declare(1, DEFINITION).run(60);
+
+        assertSwitched();
+        assertThat(index("goods-2").aliases).isEqualTo(Map.of("goods", true, "search", false));
+        assertThat(world.sourceLayouts.mappingsOf(index("goods-2")))
+                .isEqualTo(FakeContent.json(
+                        "{properties: {price: {type: long}}, _meta: {shardwright_copied_from: [goods-1]}}"));
+        assertThat(old.hidden && old.isBlocked()).isTrue();
+        assertThat(old.aliases).isEmpty();
+        assertThat(old.settings).doesNotContainKey(Application.POLICY);
+        assertThat(world.source.marks).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1,goods",
+        "2,goods",
+        "3,goods",
+        "4,goods",
+        "5,goods",
+        "6,goods-1",
+        "7,goods-1",
+        "8,goods-1",
+        "9,goods-1"
+    })
+    void noWriteIsLostWhileTheOperatorAndThePodAreKilled(long seed, String name) {
+        declare(seed, DEFINITION.replace("goods:", name + ":"));
+        keepUsing(name);
+        world.operator.maxLatencyMillis = 100;
+        world.operator.disturb(0.02);
+        world.run(300);
+        world.operator.disturb(0);
+        world.run(100);
+
+        assertSwitched();
+    }
+
+    @Test
+    void deletionAfterAnyRequestLeavesTheApplicationOnOneWritableIndex() {
+        int requests = declare(1, DEFINITION).run(60).operator.requests;
+        Set<String> ends = new TreeSet<>();
+        for (int number = 1; number < requests + 60; number += 2) {
+            confirmed.retainAll(Set.of("1", "2", "3"));
+            declare(1, DEFINITION);
+            keepUsing("goods");
+            AtomicInteger left = new AtomicInteger(number);
+            world.operator.outcomes = receiver -> {
+                if (left.decrementAndGet() != 0) {
+                    return SimulatedOperator.RequestOutcome.Answered;
+                }
+                world.clock.after(Duration.ofMillis(1), this::delete);
+                return SimulatedOperator.RequestOutcome.KilledAfter;
+            };
+            world.run(20);
+
+            FakeIndex used = behind("goods").getFirst();
+            assertThat(used.isWritable() && !used.hidden)
+                    .as("after request %d: %s", number, world.status())
+                    .isTrue();
+            assertThat(used.settings).doesNotContainKeys(CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO);
+            ends.add(used.name);
+        }
+        assertThat(ends).containsExactly("goods-1", "goods-2");
+    }
+
+    @Test
+    void recoveryFromTheStateAfterAnyRequestEndsOnTheCompleteCopy() {
+        int requests = declare(1, DEFINITION).run(60).operator.requests;
+        for (int number = 1; number < requests + 60; number += 3) {
+            confirmed.retainAll(Set.of("1", "2", "3"));
+            declare(1, DEFINITION);
+            keepUsing("goods");
+            AtomicInteger left = new AtomicInteger(number);
+            world.operator.outcomes = receiver -> {
+                // The ClusterContent creates no Migration for a finished copy.
+                if (left.decrementAndGet() != 0 || (index("goods-2") != null && !index("goods-2").hidden)) {
+                    return SimulatedOperator.RequestOutcome.Answered;
+                }
+                world.clock.after(Duration.ofMillis(1), world::loseKubernetesAndControlIndex);
+                return SimulatedOperator.RequestOutcome.KilledAfter;
+            };
+            world.run(40);
+
+            assertSwitched();
+        }
+    }
+
+    @Test
+    void nameOfTheOldIndexBecomesAnAliasAndACloneKeepsItsDocuments() {
+        declare(1, DEFINITION.replace("goods:", "goods-1:")).run(60);
+
+        assertSwitched();
+        assertThat(index("goods-2").aliases).containsOnlyKeys("goods", "goods-1", "search");
+        assertThat(world.source.indices.values())
+                .filteredOn(index -> CopyName.KEPT.isOf(index.name))
+                .singleElement()
+                .satisfies(kept -> assertThat(kept.documents).isEqualTo(old.documents));
+    }
+
+    @Test
+    void aliasPipelineAndPolicyOfATemplateWaitForTheSwitch() {
+        declare(1, DEFINITION).sourceLayouts.ofTemplates = FakeContent.json("""
+                settings: {index: {default_pipeline: clean, lifecycle: {name: month}, codec: best_compression}}
+                mappings: {properties: {price: {type: keyword, ignore_above: 9}, sku: {type: keyword}}}
+                aliases: {all: {}}
+                """);
+        world.afterOrder = order -> assertThat(index("goods-2").aliases).isEmpty();
+        assertThat(world.run(60).result()).contains("the ingest pipeline clean, which does not exist");
+        world.source.pipelines.put("clean", FakeContent.json("processors: []"));
+        world.run(60);
+
+        assertSwitched();
+        assertThat(index("goods-2").aliases).containsKey("all");
+        assertThat(index("goods-2").settings)
+                .containsAllEntriesOf(Map.of(
+                        "index.default_pipeline",
+                        "clean",
+                        Application.POLICY,
+                        "month",
+                        "index.codec",
+                        "best_compression"));
+        assertThat(world.sourceLayouts.mappingsOf(index("goods-2")).get("properties"))
+                .isEqualTo(FakeContent.json("{price: {type: long}, sku: {type: keyword}}"));
+    }
+
+    /** Its documents would be from before the switch, and its aliases from after it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void switchWaitsForARunningSnapshot(boolean beginsDuringBlock) {
+        declare(1, DEFINITION);
+        world.afterOrder = order -> {
+            if (world.source.snapshots.isEmpty() && old.isBlocked() == beginsDuringBlock) {
+                FakeSnapshot snapshot = new FakeSnapshot(
+                        "slow", Map.of(), world.instant(), world.instant().plusSeconds(100));
+                snapshot.indices.put(old.name, old);
+                world.source.snapshots.put(snapshot.name, snapshot);
+            }
+        };
+
+        assertThat(world.run(60).result()).startsWith("Unknown ClusterChanging a snapshot of goods-1");
+        assertAsBefore();
+        world.run(120);
+        assertSwitched();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {mappings: {properties: {v: {type: knn_vector}}, dynamic: true}} | refuses the definition of goods-2
+            {mappings: {properties: {name: {type: text}}}}                   | lacks these fields of goods-1: price. Declare them
+            {mappings: {dynamic: true, _source: {enabled: false}}}           | could not be compared
+            {settings: {mode: logsdb}, mappings: {dynamic: true}}            | with logsdb, set
+            {settings: {mapping.exclude_source_vectors: true}}               | would round the vectors
+            {settings: {max_result_window: knn_vector}}                      | refuses the definition of goods-2
+            {aliases: {orders: {}}}                                          | has the name of an index
+            {settings: {number_of_shards: 600}, mappings: {dynamic: true}}   | needs 1200 shards
+            """)
+    void definitionThatCannotWorkCreatesNothing(String definition, String obstacle) {
+        assertThat(declare(1, definition).run(60).result())
+                .startsWith("Unknown CannotCopy")
+                .contains(obstacle);
+        assertThat(index("goods-2")).isNull();
+        assertAsBefore();
+    }
+
+    @Test
+    void oldIndexThatCannotBeCopiedOrSwitchedIsNamedFirst() {
+        declare(1, DEFINITION).sourceLayouts.bytes = 1L << 40;
+        old.aliases.clear();
+        world.sourceLayouts.mappingsOf(old).putObject("_source").put("enabled", false);
+
+        assertThat(world.run(60).status().checks().obstacles())
+                .satisfiesExactly(
+                        source -> assertThat(source).contains("_source is disabled"),
+                        alias -> assertThat(alias).contains("has no alias", "{goods-1: {}}"),
+                        room -> assertThat(room).contains("below the low disk watermark"));
+    }
+
+    @Test
+    void fieldsAndAnalyzersThatAreLeftOutOnPurposeAreOnlyNamed() {
+        declare(1, "{mappings: {dynamic: false}}");
+        old.settings.put("index.analysis.analyzer.folded.tokenizer", "standard");
+        world.run(60);
+
+        assertSwitched();
+        assertThat(String.join("\n", world.status().checks().remarks()))
+                .contains("fields of goods-1: price", "index.analysis.analyzer.folded,");
+    }
+
+    @Test
+    void changedTemplateBeginsTheCopyAgain() {
+        Set<String> copies = new HashSet<>();
+        declare(1, DEFINITION).afterOrder = order -> {
+            copies.add(index("goods-2").uuid);
+            world.sourceLayouts.ofTemplates = FakeContent.json("mappings: {properties: {sku: {type: keyword}}}");
+        };
+        world.run(120);
+
+        assertSwitched();
+        assertThat(copies).hasSize(2);
+    }
+
+    @Test
+    void nameForDataStreamsIsRefused() {
+        declare(1, DEFINITION)
+                .targetDefinitions
+                .stored
+                .put(
+                        Definition.Kind.IndexTemplate.named("streams"),
+                        FakeContent.json("{index_patterns: [goods-*], data_stream: {}}"));
+
+        assertThat(world.run(60).result()).contains("template streams, which is for data streams");
+    }
+
+    @Test
+    void indexOfAUserIsNeitherFilledNorDeleted() {
+        declare(1, DEFINITION);
+        FakeIndex theirs = world.source.add(new FakeIndex("goods-2", "theirs", 1, Map.of()));
+
+        assertThat(world.run(60).result()).contains("the operator has not created it");
+        assertThat(index("goods-2")).isSameAs(theirs);
+        assertThat(theirs.documents).isEmpty();
+    }
+
+    @Test
+    void copyThatHasGotAnAliasIsNeitherSwitchedNorDeleted() {
+        declare(1, DEFINITION).afterOrder = order -> index("goods-2").aliases.put("trial", false);
+        assertThat(world.run(60).result()).contains("has the alias trial");
+        FakeIndex copy = index("goods-2");
+
+        world.loseKubernetesAndControlIndex();
+
+        assertThat(world.run(60).result()).contains("has the alias trial");
+        assertThat(index("goods-2")).isSameAs(copy);
+        assertAsBefore();
+    }
+
+    @Test
+    void copyStaysIfTheOldIndexIsDeleted() {
+        declare(1, DEFINITION).afterOrder = order -> world.source.indices.remove("goods-1");
+
+        assertThat(world.run(60).result()).contains("goods-1 does not exist");
+        assertThat(index("goods-2").documents).hasSize(3);
+        assertThat(index("goods-2").aliases).isEmpty();
+    }
+}
