@@ -34,7 +34,7 @@ public enum BenchSetting {
     NODE_MEMORY("bench.node-memory", 3072),
     /** Rolling restarts in the section restarts. */
     RESTARTS("bench.restarts", 10),
-    /** Documents in the section documents. */
+    /** Documents in the sections documents and mapping. */
     DOCUMENTS("bench.documents", 1_000_000),
     /** Starts of the operator. */
     STARTS("bench.starts", 3),

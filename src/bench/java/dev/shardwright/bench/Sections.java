@@ -1,6 +1,7 @@
 package dev.shardwright.bench;
 
 import dev.shardwright.bench.documents.DocumentsSection;
+import dev.shardwright.bench.documents.MappingSection;
 import dev.shardwright.bench.eck.EckSection;
 import dev.shardwright.bench.sections.CatalogSection;
 import dev.shardwright.bench.sections.ChoiceSection;
@@ -47,7 +48,8 @@ final class Sections {
                 new WatchingSection(),
                 new WideRestartSection(),
                 new RestartsSection(),
-                new DocumentsSection());
+                new DocumentsSection(),
+                new MappingSection());
     }
 
     private static Stream<Section> all() {

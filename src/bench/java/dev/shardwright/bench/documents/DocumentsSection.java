@@ -207,7 +207,7 @@ public final class DocumentsSection implements Section {
         return new TimedMigration(name, name + "-*", sourceUrl, live.cluster()).prepareCutover();
     }
 
-    private static ClusterManifest manifest() {
+    static ClusterManifest manifest() {
         return ClusterManifest.load("single")
                 .withoutTrial()
                 .putInPool("node", "heap", "1Gi")
@@ -223,12 +223,7 @@ public final class DocumentsSection implements Section {
         source.create(index);
         shown("filling " + index, FastWaiting.seconds(() -> source.write(index, upTo(count), 0)));
         assertThat(source.count(index)).isEqualTo(count);
-        FastWaiting.until(
-                "the end of the merges",
-                () -> source.json("GET", "/" + index + "/_stats/merge", "")
-                                .requiredAt("/_all/total/merges/current")
-                                .asInt()
-                        == 0);
+        source.awaitMerges(index);
     }
 
     private List<String> fastest(Elasticdump dump) {

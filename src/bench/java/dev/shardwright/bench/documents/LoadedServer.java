@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.http.ClusterClient;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.kubernetes.Json;
+import dev.shardwright.bench.FastWaiting;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.List;
@@ -59,6 +60,15 @@ record LoadedServer(ClusterClient client) {
         return json("GET", "/" + index + "/_stats/indexing?filter_path=_all.primaries", "")
                 .at("/_all/primaries/indexing/index_total")
                 .asLong();
+    }
+
+    void awaitMerges(String index) {
+        FastWaiting.until(
+                "the end of the merges",
+                () -> json("GET", "/" + index + "/_stats/merge", "")
+                                .requiredAt("/_all/total/merges/current")
+                                .asInt()
+                        == 0);
     }
 
     /** Its merges would slow down what is measured next. */
