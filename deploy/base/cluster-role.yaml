@@ -26,6 +26,10 @@ rules:
   - apiGroups: [shardwright.dev]
     resources: [elasticusers, clustercontents]
     verbs: [create, delete]
+  # For copyFrom in a ClusterContent.
+  - apiGroups: [shardwright.dev]
+    resources: [migrations]
+    verbs: [create, delete]
   - apiGroups: [shardwright.dev]
     resources:
       - elasticclusters/status
@@ -49,6 +53,7 @@ rules:
       - restores/finalizers
       - migrations/finalizers
       - kibanas/finalizers
+      - clustercontents/finalizers
     verbs: [update]
   # delete: when the pool was removed from the spec and its last node is removed.
   - apiGroups: [apps]

@@ -89,6 +89,27 @@ spec:
                     x-kubernetes-map-type: atomic
                     x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                copyJob:
+                  description: The rate and the pods of the copies for copyFrom. A
+                    change begins a running copy again.
+                  properties:
+                    maxBytesPerSec:
+                      description: "How fast each copy reads its old index, for example\
+                        \ 50mb or unlimited. Default: 20mb."
+                      maxLength: 20
+                      type: string
+                      x-kubernetes-validations:
+                        - message: "maxBytesPerSec must be a whole number with kb,\
+                            \ mb or gb, for example 200mb, or unlimited"
+                          rule: "self.matches('^(?i)([1-9][0-9]{0,5}[kmg]b|unlimited)$')"
+                    podTemplate:
+                      description: "Changes to the pod template of the Job, such as\
+                        \ tolerations, resources and imagePullSecrets, merged as in\
+                        \ an ElasticCluster. The name of the container is copy."
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                  type: object
                 deletionPolicy:
                   description: "What happens with an object when it leaves the spec,\
                     \ and with objects and settings when this resource is deleted.\
@@ -180,7 +201,8 @@ spec:
                   description: "Indices by name, each with the body of PUT <name>:\
                     \ settings, mappings and aliases. An index is created once. Later\
                     \ the operator only adds fields and aliases, and sets dynamic\
-                    \ settings."
+                    \ settings. With copyFrom: <old index>, it gets the documents\
+                    \ of that index, and then its aliases."
                   type: object
                   additionalProperties:
                     type: object
@@ -337,6 +359,10 @@ spec:
                     \ or removed, and why."
                   items:
                     properties:
+                      edit:
+                        description: "The entry of spec.indices that solves the problem\
+                          \ with a new index, as YAML."
+                        type: string
                       message:
                         description: "What is wrong, and what to do. If Elasticsearch\
                           \ has refused it, its reason."
@@ -381,6 +407,10 @@ spec:
                     \ do not prevent Ready."
                   items:
                     properties:
+                      edit:
+                        description: "The entry of spec.indices that solves the problem\
+                          \ with a new index, as YAML."
+                        type: string
                       message:
                         description: "What is wrong, and what to do. If Elasticsearch\
                           \ has refused it, its reason."

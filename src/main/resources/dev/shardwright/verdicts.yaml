@@ -7,6 +7,8 @@
 #   is          the directions, of which one must hold; a+b is both. See VerdictRule.is. Default: any change
 #   if, unless  CEL with the specs self and oldSelf, and edit: see VerdictRule.holds. Reading an unset field gives false
 #
+# In a reason, OWN_NAME is the name of the object of a ClusterContent, and NEXT_NAME the next one of its series.
+#
 # After a change, run HarmlessEditsTest with -Dedits.write=true, and review the difference of its list.
 
 # What an unset field means, if its CRD does not say so.
@@ -155,6 +157,8 @@ rules:
   - loses: access
     because: writes are blocked, and clients move to the other cluster
     edits: [{of: Migration, field: "(cutover(.move)?)?", if: "self.cutover.move != 'Wait' && (edit.old == null || edit.old in ['Wait', 'Proceed'])"}]
+  - notJudged: the documents are copied to it, and writes are blocked for a moment. dryRun shows what it lacks
+    edits: [{field: indices.NAME, is: [added], if: has(edit.value.copyFrom)}]
   - loses: access
     because: an alias moves to this empty index
     edits:
@@ -192,7 +196,7 @@ rules:
       - {field: indices.NAME, is: [added], if: *hasAlias}
       - {field: indices.NAME, is: [added], if: "edit.value.aliases.exists(a, edit.value.aliases[a].is_write_index)"}
       - {field: indices.NAME.aliases.NAME, is: [added], if: "oldSelf.indices.exists(i, edit.key in oldSelf.indices[i].aliases)"}
-  - notJudged: "an index that exists cannot get this change, so it needs a new one: docs/cluster-content.md#reindex-into-a-new-index"
+  - notJudged: "an index that exists cannot get this change. Rename this entry to NEXT_NAME, and add copyFrom: OWN_NAME to it: docs/change-a-mapping.md"
     edits:
       - {field: indices.NAME.mappings.properties.*.type, if: type(edit.old) == string && type(edit.value) == string}
       - {field: indices.NAME.mappings.properties.*.(analyzer|normalizer), if: type(edit.value) == string}

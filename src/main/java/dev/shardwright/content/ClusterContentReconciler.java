@@ -2,8 +2,10 @@ package dev.shardwright.content;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.ConnectionPool;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
+import dev.shardwright.base.kubernetes.cache.InformerConfigurations;
 import dev.shardwright.base.kubernetes.cache.TrimmedItemStore;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.content.plan.ContentStatusFactory;
@@ -16,11 +18,14 @@ import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the {@link ContentWorkflow} of each ClusterContent, and the {@link ContentDeletion} of each that is deleted. */
@@ -52,7 +57,21 @@ public final class ClusterContentReconciler
         kubernetes.addCache(ClusterContent.class, context.getPrimaryCache());
         references = new ContentReferences(kubernetes);
         directory.onChange(context.getPrimaryCache(), signal::changed);
-        return List.of(signal);
+        InformerEventSource<Migration, ClusterContent> copies = new InformerEventSource<>(
+                InformerConfigurations.on(Migration.class, ClusterContent.class)
+                        .withSecondaryToPrimaryMapper(ClusterContentReconciler::contentOf)
+                        .build(),
+                context);
+        kubernetes.addCache(Migration.class, copies);
+        return List.of(signal, copies);
+    }
+
+    /** A backup of Kubernetes brings a Migration back without its owner reference. */
+    private static Set<ResourceID> contentOf(Migration copy) {
+        return copy.getSpec() == null || !copy.getSpec().replacesIndex()
+                ? Set.of()
+                : Set.of(new ResourceID(
+                        copy.getSpec().newIndex().content(), copy.getMetadata().getNamespace()));
     }
 
     @Override

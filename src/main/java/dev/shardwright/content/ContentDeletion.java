@@ -100,7 +100,7 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
                 .filter(id -> id.section().kind().isPresent())
                 .toList();
         OwnerRule owners = known.with(known.own().including(marked, ContentRecord.Entry.INTENDED));
-        Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of());
+        Observed observed = new ContentReader(cluster).read(Declared.NOTHING, owners.own(), Set.of(), List.of());
         ContentPlan plan = ContentPlan.of(Declared.NOTHING, DeletionPolicy.Delete, owners, observed, Written.NOTHING);
         ContentWriter writer =
                 new ContentWriter(cluster, new WriteWarnings(run.resource().getStatus()));

@@ -1,6 +1,7 @@
 package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
@@ -22,14 +23,14 @@ import java.util.stream.Stream;
 /** Reads what a plan needs: one list for each section that the spec or the record has. */
 record ContentReader(TargetCluster cluster) {
 
-    Observed read(Declared declared, ContentRecord record, Set<String> fileRoles) {
+    Observed read(Declared declared, ContentRecord record, Set<String> fileRoles, List<Migration> copies) {
         Set<Section> sections = EnumSet.noneOf(Section.class);
         ids(declared, record).forEach(id -> sections.add(id.section()));
         return reread(
                 sections,
                 declared,
                 record,
-                new Observed(Map.of(), Map.of(), Observed.Indices.NONE, Map.of(), fileRoles));
+                new Observed(Map.of(), Map.of(), Observed.Indices.none(copies), Map.of(), fileRoles));
     }
 
     private static Stream<ObjectId> ids(Declared declared, ContentRecord record) {
@@ -50,7 +51,7 @@ record ContentReader(TargetCluster cluster) {
                 objects.put(section, settings.persistent());
                 temporary = settings.temporary();
             } else if (section == Section.Indices) {
-                indices = new IndexReader(cluster, declared.in(section), record).read();
+                indices = new IndexReader(cluster, declared.in(section), record).read(indices.copies());
             } else {
                 List<String> names = ids(declared, record)
                         .filter(id -> id.section() == section)

@@ -11,15 +11,19 @@ import dev.shardwright.base.workflow.NotKnownYetException;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.cluster.users.StoredRoles;
+import dev.shardwright.content.plan.CopyMigrations;
 import dev.shardwright.content.plan.RestoreRule;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The objects that ClusterContents refer to. Restores and Migrations are read only before a change, so they need no cache. */
+/** The objects that ClusterContents refer to. Restores are read only before a change, so they need no cache. */
 final class ContentReferences implements WorkflowReconciler.RelatedObjects {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReferences.class);
 
@@ -64,6 +68,48 @@ final class ContentReferences implements WorkflowReconciler.RelatedObjects {
                 isRecovered,
                 kubernetes.allLive(Restore.class, namespace(content), Map.of()),
                 kubernetes.allLive(Migration.class, namespace(content), Map.of()));
+    }
+
+    /** The Migrations for copyFrom in its cluster, also those of other resources. */
+    List<Migration> copies(ClusterContent content) {
+        Map<String, Migration> byName = new TreeMap<>();
+        Stream.concat(
+                        kubernetes.allCached(Migration.class, namespace(content)).stream(),
+                        kubernetes.cachedFor(Migration.class, content).stream())
+                .filter(copy -> copy.getSpec().replacesIndex()
+                        && content.getSpec().sharesClusterWith(copy.getSpec().target()))
+                .forEach(copy -> byName.put(copy.getMetadata().getName(), copy));
+        return List.copyOf(byName.values());
+    }
+
+    void beginCopy(ClusterContent content, Migration copy) {
+        kubernetes.remember(kubernetes.api().create(copy));
+        if (!copy.getSpec().onlyChecks()) {
+            report(
+                    content,
+                    ContentReason.ContentChanged,
+                    about(copy) + " begins, with Migration "
+                            + copy.getMetadata().getName());
+        }
+    }
+
+    void endCopy(ClusterContent content, Migration copy) {
+        boolean hasSwitched = CopyMigrations.hasSwitched(copy);
+        kubernetes.api().delete(copy, hasSwitched ? "it has succeeded" : "the spec no longer has this copy");
+        if (hasSwitched) {
+            report(content, ContentReason.ContentChanged, about(copy) + " has the aliases now");
+        } else if (copy.getStatus() != null && copy.getStatus().startedAt() != null) {
+            report(
+                    content,
+                    ContentReason.ContentChanged,
+                    about(copy)
+                            + " is ended. An unfinished copy stays hidden until you delete it, or it is copied again");
+        }
+    }
+
+    private static String about(Migration copy) {
+        return "the copy of " + copy.getSpec().indices().getFirst() + " in "
+                + copy.getSpec().newIndex().name();
     }
 
     /** The names of the roles in the files of the nodes; none for an external cluster. */

@@ -4,6 +4,7 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentSpec;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.ConcurrencyLimit;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
@@ -14,6 +15,7 @@ import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.content.plan.ContentPlan;
 import dev.shardwright.content.plan.ContentStatusFactory;
+import dev.shardwright.content.plan.CopyMigrations;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.OwnerRule;
 import dev.shardwright.content.plan.RestoreRule;
@@ -95,10 +97,13 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         if (!spec().dryRun()) {
             new SynonymWriter(cluster).takeBackUnfinished(owners.own());
         }
-        Observed observed = reader.read(declared, owners.own(), fileRoles);
+        Observed observed = reader.read(declared, owners.own(), fileRoles, references.copies(run.resource()));
         ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING);
+        CopyMigrations copies = new CopyMigrations(run.resource(), declared, owners, observed.indices());
+        copies.surplus().forEach(copy -> references.endCopy(run.resource(), copy));
         if (spec().dryRun()) {
-            run.write(report().dryRun(declared, access.warn(plan)));
+            copies.missing(plan).forEach(copy -> references.beginCopy(run.resource(), copy));
+            run.write(report().dryRun(declared, access.warn(plan.withEdits(declared, observed))));
             run.repeatAfter(DRIFT);
             return;
         }
@@ -111,7 +116,12 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             records.write(allowed.apply(plan).record());
         }
         plan = new UsableCheck(cluster).addTo(plan, declared);
-        run.write(report().result(declared, access.warn(plan), restore));
+        List<Migration> missing = copies.missing(plan);
+        Optional<RestoreRule.Wait> wait = missing.isEmpty() ? restore : restore();
+        if (wait.isEmpty()) {
+            missing.forEach(copy -> references.beginCopy(run.resource(), copy));
+        }
+        run.write(report().result(declared, access.warn(plan.withEdits(declared, observed)), wait));
         run.repeatAfter(pause(plan));
     }
 

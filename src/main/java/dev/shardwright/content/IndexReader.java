@@ -2,18 +2,23 @@ package dev.shardwright.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.content.AliasedIndex;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.content.plan.AliasRule;
+import dev.shardwright.content.plan.CopyFrom;
 import dev.shardwright.content.plan.IndexRule;
+import dev.shardwright.content.plan.objects.AliasMove;
 import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Observed;
 import dev.shardwright.content.plan.objects.Section;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +37,7 @@ import java.util.stream.Stream;
  */
 record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, ContentRecord record) {
 
-    Observed.Indices read() {
+    Observed.Indices read(List<Migration> copies) {
         List<String> aliases =
                 declared.keySet().stream().flatMap(this::aliasesOf).distinct().toList();
         Map<String, StoredIndex> existing = existing(!aliases.isEmpty());
@@ -48,6 +53,8 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         boolean isComplete = aliases.isEmpty() || readOptions(accessible, aliases, options);
         Set<String> open = new TreeSet<>(isComplete ? List.of() : aliases);
         undecided.stream().flatMap(this::aliasesOf).forEach(open::add);
+        // A copy can have made the name of an index an alias.
+        undecided.stream().filter(name -> aliasesOf(name).findAny().isEmpty()).forEach(open::add);
         for (String name : accessible) {
             aliasesOf(name)
                     .filter(alias -> !AliasRule.hasHad(entry(name), alias)
@@ -56,8 +63,77 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         }
         Map<String, AliasedIndex> aliased = byName(List.copyOf(open), ContentApi::indicesWith);
         aliased.forEach((name, index) -> options.computeIfAbsent(name, unread -> withUnknownOptions(index)));
+        options.putAll(byName(marked(existing), ContentApi::aliasesOf));
         return new Observed.Indices(
-                existing, options, aliased, undecided.isEmpty() ? Map.of() : require(ContentApi::deletedIndices));
+                existing,
+                options,
+                aliased,
+                undecided.isEmpty() ? Map.of() : require(ContentApi::deletedIndices),
+                otherNames(undecided, existing),
+                writes(open, options, existing),
+                copies);
+    }
+
+    /** The aliases of an index with the marker of a copy show how far that copy is. */
+    private static List<String> marked(Map<String, StoredIndex> existing) {
+        return existing.keySet().stream()
+                .filter(name ->
+                        existing.get(name).setting("index.blocks.metadata").isEmpty())
+                .filter(name -> Stream.of(CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO)
+                        .anyMatch(existing.get(name).settings()::containsKey))
+                .toList();
+    }
+
+    private Set<String> otherNames(List<String> undecided, Map<String, StoredIndex> existing) {
+        return undecided.stream()
+                .flatMap(name -> CopyFrom.of(declared.get(name)).stream())
+                .filter(source -> !existing.containsKey(source)
+                        && !byName(List.of(source), ContentApi::indicesWith).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** The writes of the indices between which an alias may move, and of those that one has just left. */
+    private Map<String, String> writes(
+            Set<String> open, Map<String, Map<String, JsonNode>> options, Map<String, StoredIndex> existing) {
+        Set<String> names = record.aliasMoves().stream()
+                .filter(move -> !move.settled()
+                        && !options.getOrDefault(move.from(), Map.of()).containsKey(move.alias()))
+                .map(AliasMove::from)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String name : declared.keySet()) {
+            for (String alias : aliasesOf(name).filter(open::contains).toList()) {
+                List<String> holders = options.keySet().stream()
+                        .filter(index -> options.get(index).containsKey(alias))
+                        .toList();
+                if (holders.size() == 1
+                        && !holders.contains(name)
+                        && (existing.containsKey(name)
+                                ? existing.get(name)
+                                        .setting(CopyMarkers.COPY_FROM)
+                                        .isEmpty()
+                                : CopyFrom.of(declared.get(name)).isEmpty())) {
+                    names.addAll(List.of(name, holders.getFirst()));
+                }
+            }
+        }
+        Map<String, String> writes = new TreeMap<>();
+        for (String name : names) {
+            if (existing.containsKey(name) || options.containsKey(name)) {
+                cluster.attempt(api -> api.operations(List.of(name)))
+                        .map(counted -> counted.get(name))
+                        .ifPresent(counted -> writes.put(name, AliasMove.writesOf(counted)));
+            } else {
+                writes.put(name, AliasMove.NO_WRITES);
+            }
+        }
+        return writes;
+    }
+
+    private List<String> leftByAliases() {
+        return record.aliasMoves().stream()
+                .filter(move -> !move.settled())
+                .map(AliasMove::from)
+                .toList();
     }
 
     /** @param hasSpareRequest whether the settings of some indices may need a request of their own */
@@ -69,7 +145,9 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         if (!plain.isEmpty() && (hasSpareRequest || plain.size() == declared.size())) {
             existing.putAll(unlessRefused(api -> api.openIndexSettings(plain)).orElse(Map.of()));
         }
-        List<String> rest = declared.keySet().stream()
+        List<String> rest = Stream.of(declared.keySet(), CopyFrom.sources(declared), leftByAliases())
+                .flatMap(Collection::stream)
+                .distinct()
                 .filter(name -> !existing.containsKey(name))
                 .toList();
         existing.putAll(byName(rest, ContentApi::indices));

@@ -60,7 +60,14 @@ final class RecordStore {
             stored = Optional.of(isOfThisKubernetes ? record.from(origin) : record);
         } else {
             own = new ContentRecord(
-                    owner, resource.getCreationTimestamp(), uuid.orElse(null), false, origin, Map.of(), List.of());
+                    owner,
+                    resource.getCreationTimestamp(),
+                    uuid.orElse(null),
+                    false,
+                    origin,
+                    Map.of(),
+                    List.of(),
+                    List.of());
             stored = found.map(ContentRecord::release);
         }
         List<ContentRecord> others = all.stream()
@@ -162,7 +169,9 @@ final class RecordStore {
 
     /** Writes the record if it differs from the one in the cluster. An empty one is deleted. */
     void write(ContentRecord record) {
-        boolean isEmpty = record.entries().isEmpty() && record.guardedAliases().isEmpty();
+        boolean isEmpty = record.entries().isEmpty()
+                && record.guardedAliases().isEmpty()
+                && record.aliasMoves().isEmpty();
         Optional<ContentRecord> next = isEmpty ? Optional.empty() : Optional.of(record);
         if (next.equals(stored)) {
             return;

@@ -6,6 +6,7 @@ import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.base.elasticsearch.content.Primaries;
 import dev.shardwright.content.plan.ContentPlan;
+import dev.shardwright.content.plan.CopyFrom;
 import dev.shardwright.content.plan.Declared;
 import dev.shardwright.content.plan.effect.UsableRule;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -26,6 +27,7 @@ record UsableCheck(TargetCluster cluster) {
     /** Adds the objects that cannot be used to the problems of a plan. Its changes were made already. */
     ContentPlan addTo(ContentPlan plan, Declared declared) {
         Map<ObjectId, JsonNode> applied = new TreeMap<>(declared.bodies());
+        CopyFrom.sources(declared.in(Section.Indices)).forEach(old -> applied.remove(Section.Indices.named(old)));
         plan.changes().forEach(change -> applied.remove(change.id()));
         plan.problems().forEach(problem -> applied.remove(problem.id()));
         plan.warnings().stream()

@@ -12,6 +12,7 @@ import dev.shardwright.base.elasticsearch.content.Primaries;
 import dev.shardwright.fakes.FakeContent;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,8 +73,9 @@ class ContentIndicesTest {
     void aSettingThatWasAcceptedAndStillDiffersIsAProblemAndIsNotSentAgain() {
         ContentWorld world = applied(PRODUCTS);
         world.content.persistent.put("c", TextNode.valueOf("7"));
-        world.operator.before(
-                "openIndexSettings", () -> world.content.indices.get("p").set("index.refresh_interval", "5s"));
+        for (String read : List.of("openIndexSettings", "indices")) {
+            world.operator.before(read, () -> world.content.indices.get("p").set("index.refresh_interval", "5s"));
+        }
         world.operator.before("clusterSettings", () -> world.content.persistent.put("c", TextNode.valueOf("7")));
         assertThat(world.edit(PRODUCTS.replace("5s", "9s") + "\nclusterSettings: {c: 8}\nexisting: Adopt")
                         .settle())

@@ -15,6 +15,7 @@ import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.StoppedException;
 import dev.shardwright.content.plan.ContentSpecRule;
+import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
@@ -127,6 +128,10 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
             case "contentApi" -> proxy(ContentApi.class, this::aboutContent);
             case "marks" -> Reply.answer(new Outcome.Accepted<>(Map.copyOf(records)));
             case "putMark" -> record((String) arguments[0], (String) arguments[1]);
+            case "operations" ->
+                content instanceof FakeContent fake
+                        ? fake.operations((List<?>) arguments[0])
+                        : method.invoke(cluster, arguments);
             default -> method.invoke(cluster, arguments);
         };
     }

@@ -185,6 +185,9 @@ public final class ContentWorld extends SimulatedResource<ClusterContent, Cluste
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     sent += method.getName().matches("(put|create|delete|change)[A-Z].*") ? 1 : 0;
+                    if (method.getName().equals("operations")) {
+                        return content.operations((List<?>) arguments[0]);
+                    }
                     return method.getName().equals("contentApi")
                             ? contentApi
                             : Proxy.getInvocationHandler(client).invoke(client, method, arguments);

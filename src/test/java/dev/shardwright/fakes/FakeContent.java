@@ -18,6 +18,7 @@ import dev.shardwright.base.elasticsearch.content.Reload;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.definition.PolicyWriter;
+import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -69,6 +70,7 @@ public final class FakeContent implements ContentApi {
         public final Map<String, JsonNode> aliases = new TreeMap<>();
         public final ObjectNode mappings = JsonNodeFactory.instance.objectNode();
         public final Set<String> rolledOver = new TreeSet<>();
+        public long operations;
         public boolean isOpen = true;
         public Primaries primaries = Primaries.Started;
 
@@ -97,6 +99,13 @@ public final class FakeContent implements ContentApi {
         if (indices.remove(name) != null) {
             tombstones.put(name, "uuid-" + ++deletions);
         }
+    }
+
+    /** The answer of {@link IndexApi#operations} for these indices. */
+    public Reply<Outcome<Map<String, IndexOperations>>> operations(List<?> names) {
+        return named(
+                names::contains,
+                index -> new IndexOperations("uuid-" + System.identityHashCode(index), 1, index.operations));
     }
 
     /** An alias with a write index stays on the earlier index, and any other one leaves it. */

@@ -24,6 +24,7 @@ interface Server {
         boolean isTemporary() {
             return status == 429
                     || status >= 500
+                    || (status == 403 && getMessage().contains("cluster_block_exception"))
                     || (status == 404 && getMessage().contains("search_context_missing"));
         }
     }

@@ -99,8 +99,14 @@ public record ClusterContentSpec(
         @SchemaFrom(type = Object.class)
         @JsonPropertyDescription(
                 "Indices by name, each with the body of PUT <name>: settings, mappings and aliases. An index is "
-                        + "created once. Later the operator only adds fields and aliases, and sets dynamic settings.")
+                        + "created once. Later the operator only adds fields and aliases, and sets dynamic settings. With "
+                        + "copyFrom: <old index>, it gets the documents of that index, and then its aliases.")
         Map<String, Object> indices,
+
+        @Reported
+        @JsonPropertyDescription(
+                "The rate and the pods of the copies for copyFrom. A change begins a running copy again.")
+        CopyJobSpec copyJob,
 
         @Reported
         @JsonPropertyDescription(

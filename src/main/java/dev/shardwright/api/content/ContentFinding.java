@@ -1,5 +1,6 @@
 package dev.shardwright.api.content;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** A problem of one object or setting, or a warning about it. */
@@ -11,4 +12,12 @@ public record ContentFinding(
         String reason,
 
         @JsonPropertyDescription("What is wrong, and what to do. If Elasticsearch has refused it, its reason.")
-        String message) {}
+        String message,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonPropertyDescription("The entry of spec.indices that solves the problem with a new index, as YAML.")
+        String edit) {
+    public ContentFinding(String object, String reason, String message) {
+        this(object, reason, message, null);
+    }
+}

@@ -64,13 +64,23 @@ public enum ContentReason implements ExplainedReason {
             AtOnce,
             "False",
             "a static setting or the mapping of a field differs from the index. The operator never replaces or closes an index",
-            "revert the change, or [move to a new index](cluster-content.md#reindex-into-a-new-index)"),
+            "revert the change, or [declare the new index](change-a-mapping.md) that `status.problems` has in `edit`"),
+    Copying(
+            Never,
+            "False",
+            "an index with `copyFrom` gets the documents of the old one, which the application still uses",
+            "wait"),
+    CannotCopy(
+            AtOnce,
+            "False",
+            "an index with `copyFrom` cannot be filled. The application stays on the old index",
+            "correct the document, the definition or [another cause](change-a-mapping.md#if-the-copy-waits). The operator tries again"),
     ReindexNeeded(
             AtOnce,
             "False",
-            "after a recovery, the spec would move an alias from restored documents to an index that may lack them. The"
-                    + " alias stays, and the rest is applied",
-            "[repeat the reindex, or accept the index](cluster-content.md#after-a-recovery)"),
+            "the spec would move an alias to an index that lacks documents of the present one, as after a revert or a"
+                    + " recovery. The alias stays, and the rest is applied",
+            "[copy the documents to a new index, or move the alias yourself](change-a-mapping.md#go-back)"),
     PrivilegeMissing(
             AtOnce,
             "False",
@@ -114,6 +124,16 @@ public enum ContentReason implements ExplainedReason {
             "warning",
             "the index was deleted, or its alias has rolled over to a later index. It is not created again",
             "remove it from the spec. To get a deleted index again, empty, add it again afterwards"),
+    OldIndexKept(
+            Never,
+            "warning",
+            "the index that a copy has replaced stays, hidden and blocked for writes",
+            "delete it when you no longer need it"),
+    NotCopied(
+            Never,
+            "warning",
+            "an index with `copyFrom` lacks fields, analyzers or settings of the old one, or the cluster has no such index",
+            "declare what the application needs, or correct `copyFrom`"),
     LeftAlone(
             Never,
             "warning",

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Decides about the aliases of an index. A change of the spec moves an alias in one request, so that no write fails. An alias
@@ -50,7 +51,15 @@ public record AliasRule(AliasHolders holders) {
     /** The notes of an intended index that still count when it exists. */
     static List<String> pending(Entry entry) {
         return entry.seen().stream()
-                .filter(note -> note.startsWith(AWAITS) || note.startsWith(TAKES))
+                .filter(note -> note.startsWith(AWAITS) || note.startsWith(TAKES) || note.startsWith(HAD))
+                .toList();
+    }
+
+    /** The notes of an index that waits for a copy. An alias that the switch does not move is a newly declared one. */
+    static List<String> afterCopy(JsonNode aliases, Predicate<String> isMoved) {
+        return aliases.propertyStream()
+                .map(Map.Entry::getKey)
+                .map(alias -> (isMoved.test(alias) ? HAD : AWAITS) + alias)
                 .toList();
     }
 

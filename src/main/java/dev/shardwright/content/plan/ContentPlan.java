@@ -45,7 +45,9 @@ public record ContentPlan(
                 all(decisions, Decision::problems),
                 all(decisions, Decision::warnings),
                 owners.own().with(entries));
-        return new RestoredAliasRule(new AliasHolders(owners, declared, observed.indices())).guard(plan);
+        AliasHolders holders = new AliasHolders(owners, declared, observed.indices());
+        return new AliasReturnRule(holders)
+                .guard(new RestoredAliasRule(holders).guard(plan), written.equals(Written.NOTHING));
     }
 
     private static <T> List<T> all(Map<ObjectId, Decision> decisions, Function<Decision, List<T>> part) {
@@ -67,6 +69,19 @@ public record ContentPlan(
                         .toList(),
                 warnings,
                 record);
+    }
+
+    /** This plan with the edit that declares a new index for each problem that needs one. */
+    public ContentPlan withEdits(Declared declared, Observed observed) {
+        List<ObjectFinding> all = problems.stream()
+                .map(problem -> problem.reason() == ContentReason.NeedsNewIndex
+                        ? NewIndexEdit.addedTo(
+                                problem,
+                                declared.bodies().get(problem.id()),
+                                observed.indices().existing().get(problem.id().name()))
+                        : problem)
+                .toList();
+        return new ContentPlan(changes, all, warnings, record);
     }
 
     /** This plan without the objects that another resource manages according to these newer records. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The names and bodies that are refused without asking the cluster. */
@@ -109,6 +110,32 @@ public final class ContentSpecRule {
                 .findFirst()
                 .or(() -> BodyFormRule.problem(id.section(), body))
                 .or(() -> id.section() == Section.Indices ? invalidIndex(body) : Optional.empty());
+    }
+
+    /** @param indices the bodies of all indices of the spec */
+    static Optional<String> invalidCopy(String index, JsonNode indices, boolean isManaged) {
+        JsonNode source = indices.path(index).path(CopyFrom.KEY);
+        if (source.isMissingNode() || source.isNull()) {
+            return Optional.empty();
+        }
+        if (!source.isTextual()) {
+            return Optional.of("copyFrom must be the name of one index, as a text");
+        }
+        if (!isManaged) {
+            return Optional.of(
+                    "copyFrom needs spec.clusterRef, because the operator cannot give its Job a login for an external cluster");
+        }
+        if (CopyFrom.chain(indices.path(index), indices::get).contains(index)) {
+            return Optional.of(
+                    "copyFrom leads back to this index: name the old index in the new one, and remove the field from the old one");
+        }
+        return invalidIndexName("copyFrom", source.asText()).or(() -> indices.path(index)
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(key ->
+                        !Set.of(CopyFrom.KEY, "settings", "mappings", "aliases").contains(key))
+                .map(key -> "an index has only copyFrom, settings, mappings and aliases: move or remove " + key)
+                .findFirst());
     }
 
     private static Optional<String> invalidIndex(JsonNode body) {

@@ -8,6 +8,7 @@ import dev.shardwright.api.content.ClusterContentStatusBuilder;
 import dev.shardwright.api.content.ContentChange;
 import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -20,9 +21,11 @@ import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Section;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates the status of a ClusterContent. Its lists and messages are limited, so that it stays small. */
@@ -32,6 +35,16 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
     private static final int LISTED = 50;
     private static final int LONGEST_NAME = 280;
     private static final int LONGEST_MESSAGE = 600;
+
+    /** The status and the spec must fit into one object of 1.5 MB. */
+    private static final int MOST_OF_ADVICE = 300_000;
+
+    /** Other problems are named before these. */
+    private static final List<ContentReason> LAST = List.of(
+            ContentReason.DependencyNotApplied,
+            ContentReason.NotUsable,
+            ContentReason.IndexStarting,
+            ContentReason.Copying);
 
     public ContentStatusFactory(ClusterContent resource, Instant now) {
         this(resource, now, new WriteWarnings(resource.getStatus()));
@@ -63,10 +76,14 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
     /** A dry run claims nothing, so the status keeps its settings and indices. */
     public ClusterContentStatus dryRun(Declared declared, ContentPlan plan) {
         ClusterContentStatusBuilder status = listed(declared, plan);
-        String changes =
-                plan.changes().isEmpty() ? "nothing would change" : "these would change: " + changed(plan.changes());
-        return plan.problems().isEmpty()
-                ? with(status, "True", ContentReason.DryRun, "spec.dryRun is true, and " + changes)
+        String changes = plan.changes().isEmpty()
+                ? (plan.problems().isEmpty() ? "nothing would change" : "only copies would run")
+                : "these would change: " + changed(plan.changes());
+        String copies = plan.problems().stream()
+                .map(copy -> ". " + name(copy.id()) + ": " + copy.message())
+                .collect(Collectors.joining());
+        return plan.problems().stream().allMatch(problem -> problem.reason() == ContentReason.Copying)
+                ? with(status, "True", ContentReason.DryRun, "spec.dryRun is true, and " + changes + copies)
                 : stalled(status, plan);
     }
 
@@ -79,6 +96,16 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                     "False",
                     ContentReason.WaitingForRestore,
                     restore.get().message() + ". These wait: " + changed(plan.changes()));
+        }
+        if (restore.isPresent()
+                && plan.problems().stream().allMatch(problem -> problem.reason() == ContentReason.Copying)
+                && !plan.problems().isEmpty()) {
+            return with(
+                    recorded(declared, plan),
+                    "False",
+                    ContentReason.WaitingForRestore,
+                    restore.get().message() + ". These wait: "
+                            + names(plan.problems().stream().map(ObjectFinding::id)));
         }
         if (!plan.problems().isEmpty()) {
             return stalled(recorded(declared, plan), plan);
@@ -99,12 +126,9 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
 
     private ClusterContentStatus stalled(ClusterContentStatusBuilder status, ContentPlan plan) {
         List<ObjectFinding> causesFirst = plan.problems().stream()
-                .sorted(Comparator.<ObjectFinding, Boolean>comparing(
-                                problem -> problem.reason() == ContentReason.IndexStarting)
-                        .thenComparing(problem -> problem.reason() == ContentReason.NotUsable)
-                        .thenComparing(problem -> problem.reason() == ContentReason.DependencyNotApplied))
+                .sorted(Comparator.comparing(problem -> LAST.indexOf(problem.reason())))
                 .toList();
-        ContentFinding first = finding(causesFirst.getFirst());
+        ContentFinding first = findings(plan.problems()).get(plan.problems().indexOf(causesFirst.getFirst()));
         List<ObjectFinding> others = causesFirst.subList(1, causesFirst.size());
         String more = others.isEmpty()
                 ? ""
@@ -149,19 +173,47 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                         .distinct()
                         .limit(LISTED)
                         .toList())
-                .problems(plan.problems().stream()
-                        .limit(LISTED)
-                        .map(ContentStatusFactory::finding)
-                        .toList())
-                .warnings(plan.warnings().stream()
-                        .limit(LISTED)
-                        .map(ContentStatusFactory::finding)
-                        .toList());
+                .problems(findings(plan.problems().stream().limit(LISTED).toList()))
+                .warnings(findings(plan.warnings().stream().limit(LISTED).toList()));
     }
 
-    private static ContentFinding finding(ObjectFinding finding) {
-        return new ContentFinding(
-                name(finding.id()), finding.reason().name(), ShortText.of(finding.message(), LONGEST_MESSAGE));
+    private List<ContentFinding> findings(List<ObjectFinding> all) {
+        List<ContentFinding> findings = new ArrayList<>();
+        int room = MOST_OF_ADVICE;
+        for (ObjectFinding finding : all) {
+            String message = ShortText.of(finding.message(), LONGEST_MESSAGE);
+            String edit = finding.edit() != null && finding.edit().length() <= room && findings.size() < LISTED
+                    ? finding.edit()
+                    : null;
+            if (edit != null) {
+                room -= edit.length();
+                message += ". To print that entry of spec.indices with the whole definition: "
+                        + ClusterCommands.kubectl(
+                                resource,
+                                "get escontent " + resource.getMetadata().getName() + " -o jsonpath='{.status.problems["
+                                        + findings.size() + "].edit}'");
+            }
+            String request = finding.request() == null
+                    ? ""
+                    : ". " + finding.request().purpose() + ": "
+                            + command(finding.request().words());
+            if (request.length() <= room) {
+                room -= request.length();
+                message += request;
+            }
+            findings.add(new ContentFinding(name(finding.id()), finding.reason().name(), message, edit));
+        }
+        return findings;
+    }
+
+    /** The plugin does not reach an external cluster. */
+    private String command(List<String> request) {
+        return resource.getSpec().clusterRef() == null
+                ? String.join(" ", request)
+                : new ClusterCommands(
+                                resource.getMetadata().getNamespace(),
+                                resource.getSpec().clusterName())
+                        .plugin("es", request.toArray(String[]::new));
     }
 
     private static String name(ObjectId id) {
@@ -188,7 +240,7 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                 .cluster(resource.getSpec().clusterName())
                 .warnings(Stream.concat(
                                 ofPlan.stream().filter(warning -> !WriteWarnings.isOne(warning)),
-                                ofWrites.all().stream().map(ContentStatusFactory::finding))
+                                findings(ofWrites.all()).stream())
                         .distinct()
                         .limit(LISTED)
                         .toList())

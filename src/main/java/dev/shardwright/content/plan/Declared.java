@@ -34,6 +34,11 @@ public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFindi
                 JsonNode body = section == Section.Policies ? policy(object.getValue()) : object.getValue();
                 ContentSpecRule.problem(id, body, spec.clusterRef() != null)
                         .ifPresent(problem -> invalid.put(id, problem));
+                if (section == Section.Indices) {
+                    ContentSpecRule.invalidCopy(id.name(), all, spec.clusterRef() != null)
+                            .ifPresent(why ->
+                                    invalid.putIfAbsent(id, new ObjectFinding(id, ContentReason.InvalidSpec, why)));
+                }
                 if (bodies.put(id, body) != null) {
                     invalid.put(
                             id,

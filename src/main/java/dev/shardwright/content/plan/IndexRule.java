@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 
 /** Decides about indices: each is created once, and later gets only fields, aliases and dynamic settings. */
 public record IndexRule(OwnerRule owners, Declared declared, Observed.Indices indices, Written written) {
-    static final String WAY_OUT = ". The operator never replaces or closes an index: revert the change, or declare an"
-            + " index with another name, reindex into it, and then declare the aliases on that index alone";
+    static final String WAY_OUT = ". Revert the change, or declare a new index with copyFrom in the place of this one";
     static final String LEFT_ALONE = ". The operator does not change this";
 
     /** The note in the record for an index that is deleted, closed or blocked. */
@@ -49,7 +48,8 @@ public record IndexRule(OwnerRule owners, Declared declared, Observed.Indices in
 
     /** Whether the settings of an index show all that is declared, so that its mappings need not be read. */
     public static boolean needsOnlySettings(JsonNode body, Entry entry) {
-        return entry.isApplied()
+        return entry.spec().equals(Bodies.digest(body))
+                && CopyFrom.of(body).isEmpty()
                 && !isOutOfReach(entry)
                 && body.path("mappings").isEmpty()
                 && !Bodies.indexSettings(body.path("settings")).containsKey(StoredIndex.ROUTING_SHARDS);
@@ -71,6 +71,11 @@ public record IndexRule(OwnerRule owners, Declared declared, Observed.Indices in
     }
 
     Decision declared(ObjectId id, JsonNode body) {
+        return new CopyFromRule(new AliasHolders(owners, declared, indices))
+                .decide(id, body, wanted -> ordinary(id, wanted));
+    }
+
+    private Decision ordinary(ObjectId id, JsonNode body) {
         Entry known = owners.own().entry(id).orElse(Entry.INTENDED);
         StoredIndex index = indices.existing().get(id.name());
         if (index == null) {
@@ -135,7 +140,7 @@ public record IndexRule(OwnerRule owners, Declared declared, Observed.Indices in
 
     /** An alias that other indices have comes after the creation, in one request with its changes there. */
     private Decision creation(ObjectId id, JsonNode body, Entry intent, Entry known) {
-        ObjectNode first = body.deepCopy();
+        ObjectNode first = CopyFrom.removedFrom(body);
         if (first.hasNonNull("mappings")) {
             first.set("mappings", MappingRule.withoutRemovals(first.get("mappings")));
         }
@@ -144,14 +149,14 @@ public record IndexRule(OwnerRule owners, Declared declared, Observed.Indices in
             first.set("aliases", start.atCreation());
         }
         ObjectChange.Write create = new ObjectChange.CreateIndex(
-                OwnerMark.on(Section.Indices, first, owners.owner()), templatesOf(id.name()));
+                OwnerMark.on(Section.Indices, first, owners.owner()), templatesOf(id.name(), declared));
         List<ObjectChange> changes = Stream.concat(Stream.of(create), start.later().stream())
                 .map(write -> new ObjectChange(id, Action.Create, write, false))
                 .toList();
         return new Decision(Optional.of(intent.noting(start.notes())), changes, List.of(), List.of());
     }
 
-    private Set<ObjectId> templatesOf(String index) {
+    static Set<ObjectId> templatesOf(String index, Declared declared) {
         Set<ObjectId> needs = new TreeSet<>();
         declared.in(Section.Templates).forEach((name, template) -> {
             if (Bodies.list(template.path("index_patterns")).stream()

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 record RestoredAliasRule(AliasHolders holders) {
     private static final String MESSAGE =
             "its alias %1$s stays on %2$s: the cluster was restored from a snapshot, and %3$s"
-                    + " may be empty or incomplete. Repeat the reindex, or skip it to accept %3$s as it is. Then move the alias"
-                    + " with POST /_aliases, or remove it from spec.indices, wait for Ready, and add it again";
+                    + " may be empty or incomplete. Fill it again, or declare a new index with copyFrom in its place";
 
     /** The plan with problems in place of the changes that would take a guarded alias from restored documents. */
     ContentPlan guard(ContentPlan plan) {
@@ -66,10 +65,14 @@ record RestoredAliasRule(AliasHolders holders) {
                 .map(ObjectChange::id)
                 .filter(id -> holders.stored(id.name(), alias).isMissingNode()
                         || request.targets().contains(id))
-                .map(id -> new ObjectFinding(
-                        id,
-                        ContentReason.ReindexNeeded,
-                        MESSAGE.formatted(alias, ShortList.of(restored, 2), id.name())));
+                .map(id -> AliasReturnRule.overruled(
+                        new ObjectFinding(
+                                id,
+                                ContentReason.ReindexNeeded,
+                                MESSAGE.formatted(alias, ShortList.of(restored, 2), id.name())),
+                        holders.declared().bodies().get(id),
+                        holders,
+                        "To move the alias to it as it is then"));
     }
 
     /** Whether an index would lose the alias, a part of it to a filter, or its writes without another write index. */

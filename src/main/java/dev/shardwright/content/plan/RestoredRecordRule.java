@@ -1,6 +1,7 @@
 package dev.shardwright.content.plan;
 
 import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.content.plan.objects.AliasMove;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
@@ -43,7 +44,10 @@ public record RestoredRecordRule(ClusterContent content, ContentRecord empty, Li
                     .forEach(key -> entries.putIfAbsent(Section.Settings.named(key), Entry.INTENDED));
         }
         others.forEach(other -> other.ids().forEach(entries::remove));
-        return empty.with(entries).guarding(aliases());
+        return empty.with(entries)
+                .guarding(aliases())
+                .withMoves(
+                        last.aliasMoves().stream().map(AliasMove::afterRecovery).toList());
     }
 
     /** A declared index that the snapshot lacks is created, unless it was deleted before. */

@@ -43,6 +43,7 @@ const PASSING = new Set([
     'ClusterMissing',
     'ClusterNotFormed',
     'ClusterRestoring',
+    'Copying',
     'ElasticsearchUnavailable',
     'InUse',
     'IndexStarting',

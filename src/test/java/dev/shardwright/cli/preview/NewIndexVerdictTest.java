@@ -46,7 +46,8 @@ class NewIndexVerdictTest {
                 .addTo(ResourceReport.of(ID, ResourceReport.Change.CHANGED).build());
 
         assertThat(report.fields()).isNotEmpty();
-        assertThat(report.notJudged().stream().anyMatch(line -> line.contains("#reindex-into-a-new-index")))
+        assertThat(report.notJudged().stream()
+                        .anyMatch(line -> line.matches(".*Rename this entry to \\S+-2, and add copyFrom: [a-z].*")))
                 .as("%s", report)
                 .isEqualTo(needsNewIndex);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.cli.preview.Loss;
 import dev.shardwright.cli.preview.ResourceId;
 import dev.shardwright.cli.preview.ResourceReport;
@@ -192,6 +193,10 @@ public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<R
         String change = PodChanges.described(field.path(), name, field.before(), field.after())
                 .text()
                 .replaceFirst(": changed$", ": " + how);
-        return reason.asText().isEmpty() ? change : change + " (" + reason.asText() + ")";
+        String object = field.path().replaceFirst("(?s).*?\\[(.*?)].*", "$1");
+        String why = reason.asText()
+                .replace("NEXT_NAME", IndexBodies.nameAfter(object))
+                .replace("OWN_NAME", object);
+        return why.isEmpty() ? change : change + " (" + why + ")";
     }
 }

@@ -13,6 +13,8 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.index.IndexSupport;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
+import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.upgrade.Deprecations;
 import dev.shardwright.base.elasticsearch.upgrade.Deprecations.Issue;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
@@ -110,9 +112,21 @@ final class UpgradeCheck {
             obstacles.add(version + " opens indices that version " + (wanted.major() - 2)
                     + " created only if they are marked as read-only: " + listed(writable)
                     + ". Mark each of them with PUT /<index>/_block/write, or reindex those that must stay writable"
+                    + writable.stream()
+                            .filter(NoUserData::isOfApplications)
+                            .findFirst()
+                            .map(UpgradeCheck::copyEdit)
+                            .orElse("")
                     + (streams ? ". Roll over data streams first (POST /<data stream>/_rollover)" : "")
                     + OR_DELETE);
         }
+    }
+
+    /** The check knows no mappings. Without them, the ClusterContent copies nothing, and prints the whole definition. */
+    private static String copyEdit(String index) {
+        return ". For that, add to spec.indices of a ClusterContent: {" + IndexBodies.nameAfter(index) + ": {copyFrom: "
+                + index
+                + "}}, complete it with the definition in its status, and afterwards delete the old index or its kept copy (docs/change-a-mapping.md)";
     }
 
     private List<String> old(Predicate<UpgradeFacts.Index> which) {

@@ -196,7 +196,10 @@ public final class ReferrerRule {
     /** The repository has the cause of a wait for it, and an owner reports what it has created. */
     private boolean isReportedByOthers(Condition stalled) {
         return SnapshotReason.RepositoryNotReady.isOf(stalled)
-                || (resource instanceof Restore restore && restore.purpose() != RestorePurpose.USER);
+                || (resource instanceof Restore restore && restore.purpose() != RestorePurpose.USER)
+                || (resource instanceof Migration copy
+                        && copy.getSpec() != null
+                        && copy.getSpec().replacesIndex());
     }
 
     /** With the status False, a reason such as Unreachable is about the storage of a repository. Refused can be too. */

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.verdict.plan;
 
 import dev.shardwright.api.WorkStatus;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -36,6 +37,13 @@ final class TaskProgress {
                         "restoring " + indices(restore),
                         restore.getStatus().percent());
             case Restore restore -> new WorkStatus(name, "restoring " + indices(restore) + ": " + step, null);
+            case Migration copy
+            when copy.getSpec() != null && copy.getSpec().replacesIndex() ->
+                new WorkStatus(
+                        name,
+                        "copying " + copy.getSpec().indices().getFirst() + " to "
+                                + copy.getSpec().newIndex().name() + ": " + step,
+                        null);
             default -> new WorkStatus(name, "migrating: " + step, null);
         };
     }

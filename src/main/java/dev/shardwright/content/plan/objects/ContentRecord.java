@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param entries by the text of the {@link ObjectId}
  * @param guardedAliases the aliases that the spec had after a recovery, until they are where it declares them. See
  *     RestoredAliasRule
+ * @param aliasMoves the last moves of aliases, oldest first. See AliasReturnRule
  */
 public record ContentRecord(
         String owner,
@@ -36,7 +37,8 @@ public record ContentRecord(
         boolean released,
         Origin origin,
         Map<String, Entry> entries,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> guardedAliases) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> guardedAliases,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AliasMove> aliasMoves) {
     private static final String PREFIX = "content-";
     private static final int LONGEST_OWNER = 150;
 
@@ -108,6 +110,7 @@ public record ContentRecord(
         since = Objects.requireNonNullElse(since, "");
         entries = Collections.unmodifiableMap(new TreeMap<>(Copies.of(entries)));
         guardedAliases = Copies.of(guardedAliases);
+        aliasMoves = Copies.of(aliasMoves);
     }
 
     /** The name of the mark of a resource. A namespace has no dot, so two resources never have the same. */
@@ -158,32 +161,36 @@ public record ContentRecord(
     public ContentRecord with(Map<ObjectId, Entry> next) {
         Map<String, Entry> byText = new TreeMap<>();
         next.forEach((id, entry) -> byText.put(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, false, origin, byText, guardedAliases);
+        return new ContentRecord(owner, since, clusterUuid, false, origin, byText, guardedAliases, aliasMoves);
     }
 
     /** A copy of this record with this entry for each of the objects that has none. */
     public ContentRecord including(Collection<ObjectId> ids, Entry entry) {
         Map<String, Entry> all = new TreeMap<>(entries);
         ids.forEach(id -> all.putIfAbsent(id.toString(), entry));
-        return new ContentRecord(owner, since, clusterUuid, released, origin, all, guardedAliases);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, all, guardedAliases, aliasMoves);
     }
 
     public ContentRecord without(Predicate<ObjectId> unwanted) {
         Map<String, Entry> rest = new TreeMap<>(entries);
         ids().stream().filter(unwanted).forEach(id -> rest.remove(id.toString()));
-        return new ContentRecord(owner, since, clusterUuid, released, origin, rest, guardedAliases);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, rest, guardedAliases, aliasMoves);
     }
 
     public ContentRecord guarding(List<String> aliases) {
-        return new ContentRecord(owner, since, clusterUuid, released, origin, entries, aliases);
+        return new ContentRecord(owner, since, clusterUuid, released, origin, entries, aliases, aliasMoves);
+    }
+
+    public ContentRecord withMoves(List<AliasMove> moves) {
+        return new ContentRecord(owner, since, clusterUuid, released, origin, entries, guardedAliases, moves);
     }
 
     public ContentRecord release() {
-        return new ContentRecord(owner, since, clusterUuid, true, origin, entries, guardedAliases);
+        return new ContentRecord(owner, since, clusterUuid, true, origin, entries, guardedAliases, aliasMoves);
     }
 
     public ContentRecord from(Origin writer) {
-        return new ContentRecord(owner, since, clusterUuid, released, writer, entries, guardedAliases);
+        return new ContentRecord(owner, since, clusterUuid, released, writer, entries, guardedAliases, aliasMoves);
     }
 
     /** A restore of the global state brings the records of the cluster that the snapshot is from. */

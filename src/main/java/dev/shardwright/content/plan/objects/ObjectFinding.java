@@ -1,6 +1,27 @@
 package dev.shardwright.content.plan.objects;
 
 import dev.shardwright.api.content.ContentReason;
+import java.util.List;
 
-/** A problem of an object, or a warning about it. */
-public record ObjectFinding(ObjectId id, ContentReason reason, String message) {}
+/**
+ * A problem of an object, or a warning about it.
+ *
+ * @param edit the entry of spec.indices that solves it; null if there is none
+ * @param request what a user can send to the cluster; null if there is nothing
+ */
+public record ObjectFinding(ObjectId id, ContentReason reason, String message, String edit, AdvisedRequest request) {
+    /** @param words the method, the path, and the body if there is one */
+    public record AdvisedRequest(String purpose, List<String> words) {}
+
+    public ObjectFinding(ObjectId id, ContentReason reason, String message) {
+        this(id, reason, message, null, null);
+    }
+
+    public ObjectFinding withEdit(String entry) {
+        return new ObjectFinding(id, reason, message, entry, request);
+    }
+
+    public ObjectFinding withRequest(String purpose, String... words) {
+        return new ObjectFinding(id, reason, message, edit, new AdvisedRequest(purpose, List.of(words)));
+    }
+}

@@ -1,8 +1,10 @@
 package dev.shardwright.content.plan.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.content.AliasedIndex;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,18 +25,27 @@ public record Observed(
         Set<String> fileRoles) {
 
     /**
-     * The declared indices.
+     * The declared indices, and those that copyFrom names.
      *
      * @param aliases the options of the aliases of all indices that have a declared one, by index and alias
      * @param aliased more about these indices; read only if an alias may have to move
      * @param tombstones the UUID of the last deleted index of each name; read only if an index may have to be created
+     * @param otherNames the values of copyFrom that name an alias or a data stream
+     * @param writes see {@link AliasMove}; read only for the indices between which an alias has moved, or may have to
+     * @param copies the Migrations for copyFrom in this cluster, read before the indices
      */
     public record Indices(
             Map<String, StoredIndex> existing,
             Map<String, Map<String, JsonNode>> aliases,
             Map<String, AliasedIndex> aliased,
-            Map<String, String> tombstones) {
-        public static final Indices NONE = new Indices(Map.of(), Map.of(), Map.of(), Map.of());
+            Map<String, String> tombstones,
+            Set<String> otherNames,
+            Map<String, String> writes,
+            List<Migration> copies) {
+        /** What is known before an index is read. */
+        public static Indices none(List<Migration> copies) {
+            return new Indices(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), copies);
+        }
     }
 
     public Map<String, JsonNode> in(Section section) {

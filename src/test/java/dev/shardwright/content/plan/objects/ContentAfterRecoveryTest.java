@@ -103,7 +103,9 @@ class ContentAfterRecoveryTest {
         assertThat(world.settle())
                 .containsExactly(
                         "settings {changed=2, removed=null}", "create g2", "put Role r", "delete Pipeline old");
-        assertThat(world.state()).startsWith(HELD).contains("stays on g1", "Repeat the reindex", "accept g2");
+        assertThat(world.state())
+                .startsWith(HELD)
+                .contains("stays on g1", "a new index with copyFrom", "POST /_aliases");
         assertThat(world.status().clusterUUID()).isEqualTo(FakeElasticsearch.UUID);
         world.assertIdle();
     }

@@ -1,0 +1,28 @@
+package dev.shardwright.api.content;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.Reported;
+import dev.shardwright.api.snapshot.RestoreSpec;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Map;
+
+/** How the documents of an index with copyFrom are copied. */
+public record CopyJobSpec(
+        @Reported
+        @Size(max = 20)
+        @ValidationRule(value = RestoreSpec.RATE, message = RestoreSpec.RATE_MESSAGE)
+        @JsonPropertyDescription(
+                "How fast each copy reads its old index, for example 50mb or unlimited. Default: 20mb.")
+        String maxBytesPerSec,
+
+        @Reported(Reported.As.OBJECT)
+        @SchemaFrom(type = Object.class)
+        @PreserveUnknownFields
+        @JsonPropertyDescription("Changes to the pod template of the Job, such as tolerations, resources and"
+                + " imagePullSecrets, merged as in an ElasticCluster. The name of the container is copy.")
+        Map<String, Object> podTemplate) {
+    public static final CopyJobSpec DEFAULT = new CopyJobSpec(null, null);
+}
