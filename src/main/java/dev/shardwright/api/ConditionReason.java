@@ -183,7 +183,7 @@ public enum ConditionReason implements Reason {
             "True",
             "a node is not restarted: its new pod could not open an index, because a file of an analyzer is missing or not"
                     + " valid",
-            "correct the ConfigMap or the mount that the message names: see [word lists](pods.md#if-a-word-list-is-broken)"),
+            "correct the file in its ConfigMap, or mount it: see [word lists](pods.md#if-a-word-list-is-broken)"),
     DataWouldBeLost(
             Stalled,
             "True",

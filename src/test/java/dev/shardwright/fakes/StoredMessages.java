@@ -1,5 +1,7 @@
 package dev.shardwright.fakes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.text.Normalizer;
@@ -63,7 +65,11 @@ public final class StoredMessages {
     /** Records the write of a status, a mark or an annotation, and returns what to store. */
     public static <T> T write(T value) {
         if (CURRENT.get() != null) {
-            CURRENT.get().decisions().add(readable(MessageScrambler.tree(value).toString()));
+            JsonNode stored = MessageScrambler.tree(value);
+            if (stored instanceof ObjectNode status) {
+                status.remove("remedies"); // it repeats the commands of the messages
+            }
+            CURRENT.get().decisions().add(readable(stored.toString()));
         }
         return asStored(value);
     }

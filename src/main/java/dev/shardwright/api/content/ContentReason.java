@@ -38,7 +38,7 @@ public enum ContentReason implements ExplainedReason {
             AtOnce,
             "False",
             "Elasticsearch refuses an object or setting. The others are applied",
-            "do what the message of each object in `status.problems` says. The operator tries again"),
+            "correct each object in `status.problems`, which has the answer of Elasticsearch and advice for it. The operator tries again"),
     NameTaken(
             AtOnce,
             "False",
