@@ -113,7 +113,7 @@ record CopyFromRule(AliasHolders holders) {
             return unfinished(id, body, unfinished.get());
         }
         if (index.get().setting(CopyMarkers.COPY_TO).isPresent()) {
-            return replaced(id, body, index.get());
+            return replaced(id, body);
         }
         if (source.isPresent() && isUsable(source.get()) && !wasCopied(name, source.get())) {
             return cannotCopy(
@@ -284,7 +284,7 @@ record CopyFromRule(AliasHolders holders) {
         return release(id, body, CopyMarkers.COPY_FROM, CopyMarkers.HIDDEN, "index.refresh_interval");
     }
 
-    private Step replaced(ObjectId id, JsonNode body, StoredIndex index) {
+    private Step replaced(ObjectId id, JsonNode body) {
         if (!isReplaced(id.name())) {
             // A person has moved an alias back, or a snapshot has the index from the moment of its block.
             return release(id, body, CopyMarkers.COPY_TO, CopyMarkers.HIDDEN, OriginalIndex.WRITE_BLOCK);

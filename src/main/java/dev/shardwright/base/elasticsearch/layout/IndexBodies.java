@@ -9,8 +9,8 @@ import dev.shardwright.base.elasticsearch.Wildcards;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
@@ -73,8 +73,8 @@ public final class IndexBodies {
     }
 
     /** The paths of all fields that can have a value, with multi-fields and runtime fields. */
-    public static SortedSet<String> fields(JsonNode mappings) {
-        SortedSet<String> paths = new TreeSet<>();
+    public static NavigableSet<String> fields(JsonNode mappings) {
+        NavigableSet<String> paths = new TreeSet<>();
         mappings.path("runtime").fieldNames().forEachRemaining(paths::add);
         addFields("", mappings, paths);
         return paths;

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -105,7 +105,7 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
         if (next.mappings().has("dynamic") && !lackingFields().isEmpty()) {
             remarks.add(aboutFields());
         }
-        SortedSet<String> settings = new TreeSet<>();
+        NavigableSet<String> settings = new TreeSet<>();
         old.settings()
                 .propertyStream()
                 .filter(setting -> isChosen(setting.getKey(), setting.getValue().asText()))
@@ -135,9 +135,9 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
     }
 
     /** A field that the new index declares in another form, such as flattened, covers all that were below it. */
-    private SortedSet<String> lackingFields() {
-        SortedSet<String> declared = IndexBodies.fields(next.mappings());
-        SortedSet<String> lacking = IndexBodies.fields(old.mappings());
+    private NavigableSet<String> lackingFields() {
+        NavigableSet<String> declared = IndexBodies.fields(next.mappings());
+        NavigableSet<String> lacking = IndexBodies.fields(old.mappings());
         Set<String> wereObjects = new HashSet<>(declared);
         wereObjects.removeAll(lacking);
         lacking.removeIf(path -> declared.contains(path)
