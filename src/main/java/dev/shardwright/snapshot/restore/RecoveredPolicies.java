@@ -60,7 +60,13 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                             .lifecycles(result)
                             .build()));
         }
-        removePolicies(refused, restored);
+        Map<String, ManagedBy> recorded = removePolicies(refused).coverage().policies();
+        for (IndexDetails index : restored) {
+            if (recorded.containsKey(index.name())
+                    && (refused.contains(index) || ManagedBy.policyOf(index).isEmpty())) {
+                setAgain(index.name(), recorded.get(index.name()));
+            }
+        }
     }
 
     /** The recovery does not wait for a repository that has become unreadable. */
@@ -79,32 +85,29 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
         report.notResumed(index.name(), ErrorText.of(refusal));
     }
 
-    /**
-     * Keeps the age and the settings of the rollover, so that the name of the policy is enough to resume it. The removal
-     * loses them, so the record gets them first.
-     */
-    private void removePolicies(List<IndexDetails> refused, List<IndexDetails> restored) {
-        Map<String, ManagedBy> recorded = new TreeMap<>(record.coverage().policies());
-        if (!refused.isEmpty()) {
-            Map<String, PolicyState> states = at.cluster()
-                    .require(api -> api.policyStates(
-                            refused.stream().map(IndexDetails::name).toList()));
-            for (IndexDetails index : refused) {
-                ManagedBy by = new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of());
-                recorded.put(index.name(), PolicyResumptionRule.beforeRemoval(by, index, states.get(index.name())));
-            }
-            at.save(record.with(record.coverage().toBuilder().policies(recorded).build()));
-            refused.forEach(index -> at.cluster().require(api -> api.removePolicy(index.name())));
+    /** Returns the record, which gets all that the removal loses first. */
+    private RestoreRecord removePolicies(List<IndexDetails> refused) {
+        if (refused.isEmpty()) {
+            return record;
         }
-        for (IndexDetails index : restored) {
-            if (recorded.containsKey(index.name())
-                    && (refused.contains(index) || ManagedBy.policyOf(index).isEmpty())) {
-                Map<String, Optional<String>> kept = new TreeMap<>();
-                recorded.get(index.name()).settings().forEach((key, value) -> kept.put(key, Optional.of(value)));
-                if (!kept.isEmpty()) {
-                    at.cluster().ask(api -> api.putSettings(index.name(), kept));
-                }
-            }
+        Map<String, PolicyState> states = at.cluster()
+                .require(api -> api.policyStates(
+                        refused.stream().map(IndexDetails::name).toList()));
+        RestoreRecord saved = at.save(PolicyResumptionRule.beforeRemoval(
+                record,
+                refused,
+                index -> new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of()),
+                states));
+        refused.forEach(index -> at.cluster().require(api -> api.removePolicy(index.name())));
+        return saved;
+    }
+
+    /** Sets the age and the settings of the rollover again, so that the name of the policy is enough to resume it. */
+    private void setAgain(String index, ManagedBy managed) {
+        Map<String, Optional<String>> kept = new TreeMap<>();
+        managed.settings().forEach((key, value) -> kept.put(key, Optional.of(value)));
+        if (!kept.isEmpty()) {
+            at.cluster().ask(api -> api.putSettings(index, kept));
         }
     }
 }

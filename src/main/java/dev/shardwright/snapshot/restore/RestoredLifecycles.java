@@ -51,20 +51,21 @@ final class RestoredLifecycles {
         boolean mayHaveMembers =
                 !record.streams().isEmpty() || !record.inTheWay().isEmpty();
         if (!keepsPolicies() && record.made() != null) {
-            List<List<String>> selections = at.references().managedByAge(at.restore(), at.place());
+            List<List<String>> selections = selections();
             if (mayHaveMembers || !selections.isEmpty()) {
-                holdAges(cluster.ask(DataApi::dataStreams), selections);
+                List<DataStreamInfo> streams = cluster.ask(DataApi::dataStreams);
+                holdAges(streams, selected(selections, streams));
             }
         }
     }
 
-    /**
-     * A refusal leaves the lifecycle of a restored data stream disabled.
-     *
-     * @param selections what the IndexLifecycles of the cluster select
-     * @return the restored indices that one of these selects
-     */
-    private Set<String> holdAges(List<DataStreamInfo> streams, List<List<String>> selections) {
+    /** What the IndexLifecycles of the cluster select. */
+    private List<List<String>> selections() {
+        return at.references().managedByAge(at.restore(), at.place());
+    }
+
+    /** The restored indices that are in one of these selections. */
+    private Set<String> selected(List<List<String>> selections, List<DataStreamInfo> streams) {
         Set<String> selected = new TreeSet<>();
         if (!selections.isEmpty()) {
             IndexList all = cluster.require(DataApi::listIndices);
@@ -73,11 +74,16 @@ final class RestoredLifecycles {
                     .forEach(index -> selected.add(index.name())));
             selected.retainAll(record.made().keySet());
         }
+        return selected;
+    }
+
+    /** A refusal leaves the lifecycle of a restored data stream disabled. */
+    private void holdAges(List<DataStreamInfo> streams, Set<String> selected) {
         Set<String> atRisk = AgeHoldRule.atRisk(streams, record.coverage().lifecycles());
         atRisk.retainAll(record.made().keySet());
         atRisk.addAll(selected);
         if (atRisk.isEmpty()) {
-            return selected;
+            return;
         }
         Map<String, RestoredIndex> wanted = new TreeMap<>();
         for (IndexDetails index : new RestoredIndices(cluster).read(atRisk)) {
@@ -87,7 +93,6 @@ final class RestoredLifecycles {
                     new RestoredIndex(record.made().get(index.name()).is(), Map.of(PolicyState.AGE_FROM, held)));
         }
         new TemporaryChanges(cluster).apply(new SettingsChange(wanted, Map.of(), SettingsChange.Scope.All));
-        return selected;
     }
 
     /** Runs at the end, and writes what is no longer managed into the status. */
@@ -96,8 +101,12 @@ final class RestoredLifecycles {
             return;
         }
         List<DataStreamInfo> streams = cluster.ask(DataApi::dataStreams);
-        Set<String> selected =
-                keepsPolicies() ? Set.of() : holdAges(streams, at.references().managedByAge(at.restore(), at.place()));
+        Set<String> selected = Set.of();
+        if (!keepsPolicies()) {
+            // An IndexLifecycle can be newer than the start, and a replacement gets its name only at the end.
+            selected = selected(selections(), streams);
+            holdAges(streams, selected);
+        }
         Map<String, IndexDetails> restored = new TreeMap<>();
         new RestoredIndices(cluster)
                 .read(record.made().keySet()).stream()

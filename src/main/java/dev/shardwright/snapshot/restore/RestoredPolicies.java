@@ -107,14 +107,10 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         if (interrupted.isEmpty()) {
             return false;
         }
-        Map<String, ManagedBy> recorded = new TreeMap<>(record.coverage().policies());
+        RestoreRecord saved = at.save(
+                PolicyResumptionRule.beforeRemoval(record, interrupted, index -> managed.get(index.name()), states));
         for (IndexDetails index : interrupted) {
-            String name = index.name();
-            managed.put(name, PolicyResumptionRule.beforeRemoval(managed.get(name), index, states.get(name)));
-            recorded.put(name, managed.get(name));
-        }
-        at.save(record.with(record.coverage().toBuilder().policies(recorded).build()));
-        for (IndexDetails index : interrupted) {
+            managed.put(index.name(), saved.coverage().policies().get(index.name()));
             put(List.of(index.name()), PolicyResumptionRule.unpinning(index, states.get(index.name())));
             if (isAccepted(at.cluster().ask(api -> api.removePolicy(index.name())), index.name())) {
                 states.remove(index.name());

@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.verification.MemberNames;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -72,8 +74,20 @@ public final class PolicyResumptionRule {
         return origin != null && !origin.equals(index.settings().get("index.downsample.source.name"));
     }
 
-    /** What to record before the state is removed. That also removes these settings, and the age of the index. */
-    public static ManagedBy beforeRemoval(ManagedBy managed, IndexDetails index, PolicyState state) {
+    /** The record to save before the states of these indices are removed. */
+    public static RestoreRecord beforeRemoval(
+            RestoreRecord record,
+            List<IndexDetails> indices,
+            Function<IndexDetails, ManagedBy> managed,
+            Map<String, PolicyState> states) {
+        Map<String, ManagedBy> policies = new TreeMap<>(record.coverage().policies());
+        indices.forEach(index ->
+                policies.put(index.name(), withLostSettings(managed.apply(index), index, states.get(index.name()))));
+        return record.with(record.coverage().toBuilder().policies(policies).build());
+    }
+
+    /** Removing the state also removes these settings, and the age of the index. */
+    private static ManagedBy withLostSettings(ManagedBy managed, IndexDetails index, PolicyState state) {
         Map<String, String> settings = new TreeMap<>();
         state.ageFrom().ifPresent(time -> settings.put(PolicyState.AGE_FROM, Long.toString(time.toEpochMilli())));
         for (String key : List.of(PolicyState.ROLLOVER_ALIAS, PolicyState.ROLLED_OVER, PolicyState.AGE_FROM)) {
