@@ -142,9 +142,11 @@ record MigrationAliases(MigrationContext context) {
             return;
         }
         TargetCluster target = context.clusters().target();
-        MigrationClusters.namesIn(target).indices().stream()
-                .filter(removed::contains)
-                .forEach(index ->
-                        target.require(api -> api.putSettings(index, Map.of("index.hidden", Optional.of("true")))));
+        List<String> indices = removed.stream()
+                .filter(MigrationClusters.namesIn(target).indices()::contains)
+                .toList();
+        if (!indices.isEmpty()) {
+            target.require(api -> api.putSettingsOfAll(indices, Map.of("index.hidden", Optional.of("true"))));
+        }
     }
 }

@@ -5,7 +5,6 @@ import static dev.shardwright.migration.plan.DefinitionContent.POLICY;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
-import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.ErrorText;
@@ -26,8 +25,7 @@ import dev.shardwright.migration.plan.MarkedIndicesRule;
 import dev.shardwright.migration.plan.MarkedIndicesRule.Accepted;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
-import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
-import dev.shardwright.snapshot.restore.plan.replace.Commands;
+import dev.shardwright.migration.plan.TargetRequest;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Instant;
@@ -177,11 +175,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     private String creation(String policy) {
-        MigrationSide target = migration.getSpec().target();
-        return new Commands(
-                        new SnapshotLocation(target.clusterRef(), target.external(), null, null),
-                        migration.getMetadata().getNamespace())
-                .request("PUT", "/_ilm/policy/" + UrlText.of(policy), "@policy.json");
+        return TargetRequest.withFile(migration, "PUT", "/_ilm/policy/" + UrlText.of(policy), "policy.json");
     }
 
     /** Only an answer of the source refuses a policy of a mark. Without one, the names must show all, or the workflow waits. */

@@ -17,6 +17,11 @@ public final class TargetRequest {
         return of(migration, method, path, body.toString());
     }
 
+    /** The same with the body in a file. */
+    public static String withFile(Migration migration, String method, String path, String file) {
+        return of(migration, method, path, "@" + file);
+    }
+
     private static String of(Migration migration, String... parts) {
         ClusterRef cluster = migration.getSpec().target().clusterRef();
         return cluster == null
