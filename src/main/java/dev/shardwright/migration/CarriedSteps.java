@@ -50,14 +50,14 @@ record CarriedSteps(TargetCluster target) {
 
     /** Returns the refusals, by index. */
     private Map<String, String> move(Set<String> copies, Set<String> policies, Instant copiedAt) {
+        // The steps come first, so that the settings show all that the steps before them have done.
+        Map<String, PolicyState> steps = target.require(api -> api.policyStates(List.copyOf(copies)));
         IndexList all = target.require(DataApi::listIndices);
         Set<String> names = ClusterNames.of(all, List.of()).indices();
         List<IndexDetails> managed = all.readable().stream()
                 .filter(index -> copies.contains(index.name())
                         && policies.contains(index.settings().getOrDefault(POLICY, "")))
                 .toList();
-        Map<String, PolicyState> steps = target.require(
-                api -> api.policyStates(managed.stream().map(IndexDetails::name).toList()));
         Map<String, String> failed = new TreeMap<>();
         for (IndexDetails index : managed) {
             PolicyState step = steps.get(index.name());

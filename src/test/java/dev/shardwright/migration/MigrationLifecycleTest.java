@@ -28,12 +28,16 @@ class MigrationLifecycleTest {
     private static final String COMPLETE = "index.lifecycle.indexing_complete";
 
     private static Optional<PolicyState> at(String action, String step) {
+        return at(action, step, Instant.EPOCH);
+    }
+
+    private static Optional<PolicyState> at(String action, String step, Instant since) {
         boolean hasFailed = step.startsWith("ERROR ");
         return Optional.of(new PolicyState(
                 Optional.empty(),
                 action,
                 hasFailed ? "ERROR" : step,
-                Optional.of(Instant.EPOCH),
+                Optional.of(since),
                 Optional.empty(),
                 "warm",
                 hasFailed ? Optional.of(step.substring("ERROR ".length())) : Optional.empty(),
@@ -116,6 +120,36 @@ class MigrationLifecycleTest {
         copy.settings.putAll(Map.of("index.routing.allocation.require._id", "new", SourceIndices.BLOCK, "true"));
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
         assertThat(moves(migration.target)).isEmpty();
+    }
+
+    /** ILM goes on as soon as the copy has its policy, so the step can be newer than the switch. */
+    @ParameterizedTest
+    @CsvSource({
+        "shrink,     ERROR shrink,                  false, true,  true",
+        "shrink,     check-shrink-allocation,       false, true,  true",
+        "shrink,     set-single-node-allocation,    false, false, true",
+        "shrink,     ERROR check-shrink-allocation, true,  false, true",
+        "downsample, ERROR rollup,                  false, false, true",
+        "shrink,     check-shrink-allocation,       true,  true,  false",
+        "shrink,     set-single-node-allocation,    true,  false, false",
+        "shrink,     wait-for-shard-history-leases, false, false, false",
+        "downsample, rollup,                        true,  false, false",
+        "forcemerge, segment-count,                 false, false, false"
+    })
+    void anActionThatTheTargetHasContinuedBeginsAgainIfItCannotEnd(
+            String action, String step, boolean isBlocked, boolean hasNode, boolean beginsAgain) {
+        ControlledMigration migration = new ControlledMigration(PROCEED).clientFor(Phase.StartingPolicies);
+        FakeIndex copy = migration.target.indices.get("orders");
+        copy.policyState = at(action, step, migration.target.clock.instant().plusSeconds(1));
+        if (isBlocked) {
+            copy.settings.put(SourceIndices.BLOCK, "true");
+        }
+        if (hasNode) {
+            copy.settings.put("index.routing.allocation.require._id", "new");
+        }
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(moves(migration.target))
+                .isEqualTo(beginsAgain ? List.of("moves orders to the start of " + action) : List.of());
     }
 
     @Test

@@ -25,6 +25,11 @@ public final class PolicyStepRule {
             "wait-for-shard-history-leases",
             "check-ts-end-time-passed");
 
+    /** The steps of a shrink that need the node that an earlier step has chosen. */
+    private static final Set<String> NEED_NODE = Set.of("check-shrink-allocation", "shrink");
+
+    private static final String NODE = "index.routing.allocation.require._id";
+
     private PolicyStepRule() {}
 
     /** @param step the name of the step to run; empty to begin the action again */
@@ -33,12 +38,16 @@ public final class PolicyStepRule {
     /**
      * The move that lets ILM go on with a copy; empty if it does so by itself.
      *
-     * @param settings those of the copy
+     * @param settings those of the copy, read after the step
      * @param indices all indices of the target
      * @param copiedAt a time after the copy. A later step was reached on the target
      */
     public static Optional<Move> onTarget(
             PolicyState step, Map<String, String> settings, Set<String> indices, Instant copiedAt) {
+        // ILM goes on as soon as the copy has its policy, so the time of the step does not show that it can end.
+        if (lacksPreparation(step, settings) && !wouldDeleteResult(step, indices)) {
+            return Optional.of(new Move(Optional.empty()));
+        }
         if (!step.since().orElse(Instant.MIN).isBefore(copiedAt)
                 || NO_ACTIONS.contains(step.action())
                 || step.unfinishedStep().equals("check-rollover-ready")
@@ -54,9 +63,17 @@ public final class PolicyStepRule {
 
     /** No copy gets the ID of a node from the source, so ILM on the target has chosen this one. */
     private static boolean isShrunkByTarget(PolicyState step, Map<String, String> settings) {
-        return step.action().equals("shrink")
-                && settings.containsKey("index.routing.allocation.require._id")
-                && Boolean.parseBoolean(settings.get("index.blocks.write"));
+        return step.action().equals("shrink") && settings.containsKey(NODE) && isBlocked(settings);
+    }
+
+    /** Whether the copy lacks the write block or the node that an earlier step of its action has set on the source. */
+    private static boolean lacksPreparation(PolicyState step, Map<String, String> settings) {
+        return (needsBlock(step) && !isBlocked(settings))
+                || (NEED_NODE.contains(step.unfinishedStep()) && !settings.containsKey(NODE));
+    }
+
+    private static boolean isBlocked(Map<String, String> settings) {
+        return Boolean.parseBoolean(settings.get("index.blocks.write"));
     }
 
     /** These actions begin by deleting the snapshot or the index of an earlier attempt, which may be the only copy by now. */
