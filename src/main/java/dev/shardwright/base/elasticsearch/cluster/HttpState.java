@@ -4,7 +4,6 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Requests;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
-import dev.shardwright.cluster.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

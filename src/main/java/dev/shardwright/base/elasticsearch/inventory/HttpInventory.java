@@ -11,8 +11,6 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Request;
-import dev.shardwright.cluster.security.realm.RoleChecks.Role;
-import dev.shardwright.snapshot.verification.Stored;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,6 @@ import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
-import dev.shardwright.snapshot.steps.Marks;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -29,7 +28,7 @@ import java.util.function.Function;
  * @param <R> the resource
  * @param <S> its status
  * @param status creates the status with the current generation and these conditions
- * @param mark writes the {@link Marks} of the resource, or throws a WaitingException; empty if it has none
+ * @param mark writes the marks of the resource, or throws a WaitingException; empty if it has none
  */
 @Legacy(upTo = "5b8961f7", partly = true)
 public record FinishedWorkflow<R extends CustomResource<?, S>, S extends HasConditions>(
