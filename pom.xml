@@ -15,7 +15,7 @@
     <!-- make jar, dev/release and the Dockerfile set it. -->
     <commit>unknown</commit>
     <quarkus.version>3.33.2</quarkus.version>
-    <!-- From 7.7, the extension needs JOSDK 5.3, which loses events: see "Libraries" in CONTRIBUTING.md. -->
+    <!-- From 7.7, the extension needs JOSDK 5.3, which loses events: see "Libraries" in dev/releasing.md. -->
     <quarkus-operator-sdk.version>7.4.0</quarkus-operator-sdk.version>
     <josdk.version>5.2.3</josdk.version>
     <fabric8.version>7.9.0</fabric8.version>

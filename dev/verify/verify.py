@@ -1,4 +1,4 @@
-"""make verify: runs the checks and end-to-end classes that have not yet passed on a commit. See CONTRIBUTING.md."""
+"""make verify: runs the checks and end-to-end classes that have not yet passed on a commit. See dev/checks.md."""
 
 import argparse
 import contextlib

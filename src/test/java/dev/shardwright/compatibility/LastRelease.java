@@ -11,7 +11,7 @@ public record LastRelease(Path file) {
     public static final LastRelease RECORDED =
             new LastRelease(Path.of("src/test/resources/compatibility/baseline.txt"));
 
-    private static final String TITLE = "# Generated, see CONTRIBUTING.md. The names of the release ";
+    private static final String TITLE = "# Generated, see dev/releasing.md. The names of the release ";
 
     public String release() throws IOException {
         return Files.readAllLines(file).getFirst().substring(TITLE.length());
