@@ -38,6 +38,7 @@ class JsonMappersTest {
             // Output that has only ASCII.
             "JsonPreview",
             // YAML.
+            "NewIndexEdit",
             "ObjectJson",
             "RoleFile",
             "StoredRoles",

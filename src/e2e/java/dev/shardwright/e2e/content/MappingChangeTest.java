@@ -12,6 +12,7 @@ import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
+import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
@@ -21,6 +22,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
+import dev.shardwright.e2e.harness.run.Disturbance;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
@@ -61,6 +63,7 @@ class MappingChangeTest {
 
     @Test
     @DisplayName("a type changes with the printed edit, a revert moves nothing, and the way back survives kills")
+    @Disturbs(Disturbance.OPERATOR)
     void thereAndBack(Operator operator) {
         String first = "goods-1: {%s, aliases: {goods: {}}}".formatted(PLAIN);
         change("shop", first.formatted("keyword"), "Applied");

@@ -10,6 +10,11 @@ public final class ShortText {
         return text.endsWith(".") ? text : text + ".";
     }
 
+    /** Removes the full stop, so that a sentence can become part of another. */
+    public static String clause(String text) {
+        return text.replaceFirst("[.]$", "");
+    }
+
     /** For a message that begins with its cause: as many of its first sentences as fit. */
     public static String firstSentences(String text, int longest) {
         String line = of(text, Integer.MAX_VALUE);

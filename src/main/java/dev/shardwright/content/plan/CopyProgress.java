@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.content.plan.objects.Decision;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -52,7 +53,7 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
         boolean isStalled = Conditions.isTrue(copy, "Stalled");
         if (!obstacles.isEmpty() && (isStalled || copy.getSpec().onlyChecks())) {
             StoredIndex old = indices.existing().get(source);
-            return cannotCopy(String.join(" ", obstacles).replaceFirst("[.]$", ""))
+            return cannotCopy(ShortText.clause(String.join(" ", obstacles)))
                     .withEdit(NewIndexEdit.of(id.name(), source, body, Optional.ofNullable(old)));
         }
         if (SnapshotReason.BlockTooLong.isOf(result)) {
@@ -62,7 +63,7 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
                     + ClusterCommands.patch(copy, "esmig", "{\"cutover\":{\"maxBlockSeconds\":" + 2 * seconds + "}}"));
         }
         if (isStalled) {
-            return cannotCopy(result.getMessage().replaceFirst("[.]$", "") + " (Migration " + name + ")");
+            return cannotCopy(ShortText.clause(result.getMessage()) + " (Migration " + name + ")");
         }
         if (ConnectionReason.Unauthorized.isOf(result)) {
             return copying("waiting until the nodes have loaded the roles that the operator needs for it");

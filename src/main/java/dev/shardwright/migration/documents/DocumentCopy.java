@@ -10,6 +10,7 @@ import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.base.kubernetes.Digest;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.LayoutRequest;
@@ -309,7 +310,7 @@ public final class DocumentCopy {
                     SnapshotReason.CannotCopy,
                     obstacles.stream()
                             .limit(MOST_IN_MESSAGE)
-                            .map(text -> text.replaceFirst("[.]$", ""))
+                            .map(ShortText::clause)
                             .collect(Collectors.joining(". ")));
         }
     }

@@ -3,6 +3,7 @@ package dev.shardwright.migration.documents.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -43,7 +44,7 @@ public final class TargetRefusal {
 
     /** The innermost error, without its period. The outer ones are about the simulated template. */
     public static String cause(ErrorResponse error) {
-        return texts(error).getLast().replaceFirst("[.]$", "");
+        return ShortText.clause(texts(error).getLast());
     }
 
     private static List<String> texts(ErrorResponse error) {

@@ -4,6 +4,7 @@ import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -207,7 +208,7 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
 
     private CopyProblem refused(DocumentWrite write, WriteResult result) {
         DocumentKey key = write.key();
-        String error = result.error().replaceFirst("[.]$", "");
+        String error = ShortText.clause(result.error());
         if (result.effect() == WriteResult.Effect.FAILED) {
             return new CopyProblem(
                     State.Waiting,
