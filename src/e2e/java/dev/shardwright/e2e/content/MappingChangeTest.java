@@ -63,7 +63,7 @@ class MappingChangeTest {
 
     @Test
     @DisplayName("a type changes with the printed edit, a revert moves nothing, and the way back survives kills")
-    @Disturbs(Disturbance.OPERATOR)
+    @Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
     void thereAndBack(Operator operator) {
         String first = "goods-1: {%s, aliases: {goods: {}}}".formatted(PLAIN);
         change("shop", first.formatted("keyword"), "Applied");

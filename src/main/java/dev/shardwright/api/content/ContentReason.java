@@ -107,7 +107,7 @@ public enum ContentReason implements ExplainedReason {
             "warning",
             "Elasticsearch has accepted an object, and has warned of something. The entry stays until the object is"
                     + " written again",
-            "read the message, and correct the body or the other object that it names"),
+            "correct the body, or the other object that the warning names"),
     NoWriteIndex(
             Never,
             "warning",
