@@ -71,7 +71,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "pods cannot be created or cannot start, or a changed node does not stay ready for `update.minReadySeconds`; the message has the cause",
-            "correct [the cause](troubleshooting.md#a-pod-is-pending-or-crashes). The operator then replaces pods"
+            "correct [the cause](when-something-waits.md#a-pod-is-pending-or-crashes). The operator then replaces pods"
                     + " in which Elasticsearch never ran. For the log, run " + CommonHelp.LOGS),
     NodeUnhealthy(
             Stalled,

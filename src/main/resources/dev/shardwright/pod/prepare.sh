@@ -21,7 +21,7 @@ fail() {
 # Node state of 8.x and newer lies in _state, that of 7.x in nodes/0/_state.
 found=("$data"/_state/* "$data"/nodes/*/_state/*)
 if [ ${#found[@]} -eq 0 ]; then state=empty; else state=present; fi
-[ -w "$data" ] || fail "the volume at $data is not writable for user $(id -u) (groups $(id -G)): check its fsGroup support, or add an init container that runs chown on the volume data: see docs/troubleshooting.md"
+[ -w "$data" ] || fail "the volume at $data is not writable for user $(id -u) (groups $(id -G)): check its fsGroup support, or add an init container that runs chown on the volume data: see docs/when-something-waits.md#the-volume-is-not-writable"
 # A volume of another owner has the files of another user, and not all storage applies fsGroup to them.
 for path in "$data"/{node.lock,_state,indices} "$data"/nodes/*/{node.lock,_state,indices}; do
   [ ! -e "$path" ] || [ -w "$path" ] || fail "$path belongs to user $(stat -c %u "$path") and is not writable for user $(id -u) (groups $(id -G)), because the storage does not apply fsGroup: set securityContext.runAsUser in the podTemplate to that user, or change the owner or the mode of the files"

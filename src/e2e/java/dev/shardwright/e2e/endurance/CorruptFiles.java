@@ -23,7 +23,7 @@ record CorruptFiles(Installation shop, Backups backups, String index) {
     /** A run can have just begun, and the next one must end. */
     private static final Duration NEXT_SNAPSHOT = Duration.ofMinutes(2);
 
-    /** In the primary. A Snapshot must blame the node, and the cure is that of docs/damaged-backups.md. */
+    /** In the primary. A Snapshot must blame the node, and the cure is that of docs/repositories.md#damaged-backups. */
     String segment() {
         create();
         String file = copies().getFirst().corruptSegment();

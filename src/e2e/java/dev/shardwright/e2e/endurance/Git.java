@@ -89,7 +89,7 @@ final class Git {
         sync();
     }
 
-    /** The steps of docs/damaged-backups.md. */
+    /** The steps of docs/repositories.md#damaged-backups. */
     synchronized void moveBackups() {
         repositories.incrementAndGet();
         sync();

@@ -394,7 +394,7 @@ public enum SnapshotReason implements Reason {
                     "False",
                     "data could not be read from the repository, and snapshots share files. Retention and IndexLifecycles"
                             + " delete nothing. The schedule is Stalled, and the repository has this reason in its condition `Trusted`",
-                    "see [damaged backups](damaged-backups.md)"),
+                    "see [damaged backups](repositories.md#damaged-backups)"),
             row(
                     Restore,
                     "False",
@@ -406,7 +406,7 @@ public enum SnapshotReason implements Reason {
             "False",
             "a restore could not read a snapshot, and the error does not show whether files are damaged. Retention"
                     + " deletes nothing until the data was read",
-            "see [damaged backups](damaged-backups.md#a-read-has-failed)"),
+            "see [damaged backups](repositories.md#a-read-has-failed)"),
     RunMissed(
             AtOnce,
             Protected,

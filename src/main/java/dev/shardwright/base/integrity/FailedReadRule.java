@@ -47,6 +47,6 @@ public final class FailedReadRule {
                         + ". This does not show that files are damaged, but deletions wait until the data was read."
                         + " Drills and proofs try again by themselves. Otherwise remove the cause, and create a Restore with rename of "
                         + (failed.allIndices() ? "all indices" : ShortText.of(ShortList.of(failed.indices(), 5), 400))
-                        + " (docs/damaged-backups.md#a-read-has-failed)");
+                        + " (docs/repositories.md#a-read-has-failed)");
     }
 }

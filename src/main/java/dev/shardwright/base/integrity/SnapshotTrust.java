@@ -114,6 +114,6 @@ public record SnapshotTrust(Level level, String why) {
         return snapshots + " are in doubt, because " + evidence + advice
                 + " put the files back, and let a drill read all indices"
                 + (doubt.allIndices() ? "" : ", also " + ShortText.of(ShortList.of(doubt.indices(), 5), 1400))
-                + " (docs/damaged-backups.md)";
+                + " (docs/repositories.md#damaged-backups)";
     }
 }

@@ -118,7 +118,8 @@ public final class SnapshotsCommand extends KubectlCommand {
         String read = repository.text("/status/doubt/readSnapshot");
         if (!repository.isFalse("Trusted") && !read.isEmpty()) {
             computer.print("The snapshots before \"" + Printable.name(read) + "\" ("
-                    + repository.text("/status/doubt/readSnapshotAt") + ") are in doubt: see docs/damaged-backups.md");
+                    + repository.text("/status/doubt/readSnapshotAt")
+                    + ") are in doubt: see docs/repositories.md#damaged-backups");
         }
     }
 

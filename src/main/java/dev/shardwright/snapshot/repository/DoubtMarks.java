@@ -92,6 +92,6 @@ public record DoubtMarks(TargetCluster cluster) {
     private static String describe(Mark<Doubt> mark) {
         return mark.problem()
                 + ", and may record that they are damaged. To fix: test the newest snapshot with a drill, then "
-                + Mark.deletion(mark.name()) + " (docs/damaged-backups.md)";
+                + Mark.deletion(mark.name()) + " (docs/repositories.md#damaged-backups)";
     }
 }

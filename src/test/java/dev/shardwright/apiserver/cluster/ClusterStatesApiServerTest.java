@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each kind in each state of its cluster. The expected values follow the rule in docs/failures.md. */
+/** Each kind in each state of its cluster. The expected values follow the rule in docs/waits.md. */
 class ClusterStatesApiServerTest extends OperatorTest {
     private static final String ONE_NODE = """
             version: 8.19.21

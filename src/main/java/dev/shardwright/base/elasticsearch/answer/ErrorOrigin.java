@@ -2,12 +2,12 @@ package dev.shardwright.base.elasticsearch.answer;
 
 /** Where an error of a snapshot or restore comes from. Of several errors, the one that is first here matters most. */
 public enum ErrorOrigin {
-    REPOSITORY("a file of the repository is missing, damaged or archived", "See docs/damaged-backups.md"),
+    REPOSITORY("a file of the repository is missing, damaged or archived", "See docs/repositories.md#damaged-backups"),
     UNKNOWN("the cause is not known", "If it happens again, see the log of the node"),
     CREDENTIALS("the storage refused the credentials", "Correct the keys of the repository, or their permissions"),
     NODE(
             "a node has a fault, not the repository",
-            "Check its disk and memory. For a corrupt file, see docs/damaged-backups.md#a-file-on-a-node-is-corrupt,"
+            "Check its disk and memory. For a corrupt file, see docs/repositories.md#a-file-on-a-node-is-corrupt,"
                     + " and for a red index docs/runbooks/ClusterRed.md"),
     DEFINITION(
             "the node cannot use the settings or mappings of the index",

@@ -45,7 +45,7 @@ public final class BackupAdvice {
                 .map(doubt -> "the snapshots of SnapshotRepository "
                         + repository.getMetadata().getName() + " are in doubt"
                         + (isForRecovery ? ", and spec.restoreFrom would use them after a loss" : "")
-                        + ": docs/damaged-backups.md");
+                        + ": docs/repositories.md#damaged-backups");
     }
 
     private static Optional<String> about(EarlierSnapshots earlier, SnapshotRepository repository) {

@@ -55,7 +55,7 @@ public final class RecoveryAdvice {
                 + " as it was (" + ShortText.of(parts.getFirst().message(), 200) + ")"
                 + (pipelines.isEmpty() ? "" : ". These pipelines need it, and fail: " + list(pipelines))
                 + aboutEnrich(parts)
-                + ". See status.leftOut of the Restore, and docs/restores.md#what-a-recovery-has-left-out."
+                + ". See status.leftOut of the Restore, and docs/disaster-recovery.md#what-a-recovery-has-left-out."
                 + " When it is back, or if you do not need it: "
                 + ClusterCommands.kubectl(
                         restore, "delete esrestore " + restore.getMetadata().getName());

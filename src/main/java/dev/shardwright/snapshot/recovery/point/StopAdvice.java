@@ -62,7 +62,7 @@ record StopAdvice(
             case NO_BACKUP ->
                 "SnapshotRepository " + next.repository() + " has no backup that fits: " + withoutBackup(stop);
             case UNREADABLE_SNAPSHOT ->
-                "A newer snapshot cannot be read: take a Snapshot, and see docs/damaged-backups.md";
+                "A newer snapshot cannot be read: take a Snapshot, and see docs/repositories.md#damaged-backups";
             case UNREADABLE_REPOSITORY ->
                 "SnapshotRepository " + others.unread().getFirst()
                         + " cannot be read, and may have newer backups: see its status";

@@ -101,7 +101,7 @@ public record RedIndexRule(
         }
         if (SnapshotTrust.of(snapshot.name(), snapshot.summary().start(), repository)
                 .isInDoubt()) {
-            return Optional.of("is in doubt: see docs/damaged-backups.md");
+            return Optional.of("is in doubt: see docs/repositories.md#damaged-backups");
         }
         return Optional.empty();
     }
@@ -172,7 +172,7 @@ public record RedIndexRule(
                 ? List.of()
                 : List.of("These snapshots of SnapshotRepository " + name()
                         + " cannot be read, and may have newer data: " + ChoiceText.listed(names)
-                        + ". First put their files back: see docs/damaged-backups.md");
+                        + ". First put their files back: see docs/repositories.md#damaged-backups");
     }
 
     /** Snapshots share files, so the failed read of one speaks against each of them. */
@@ -183,7 +183,7 @@ public record RedIndexRule(
                 : List.of("A read of snapshot " + ShortText.of(String.valueOf(failed.snapshot()), 255)
                         + " in SnapshotRepository " + name()
                         + " has failed. If a restore from there fails too, the healthy shards are gone."
-                        + " First restore a copy with rename: see docs/damaged-backups.md#a-read-has-failed");
+                        + " First restore a copy with rename: see docs/repositories.md#a-read-has-failed");
     }
 
     private static String describe(CatalogEntry snapshot) {

@@ -80,7 +80,7 @@ public record RestoreProgress(List<IndexShards> shards, List<ShardRecovery> reco
         public String explain() {
             return origin.explain(NOT_RESTORED + text)
                     + (origin.needsAnotherRead()
-                            ? ". Retention waits until the data was read (docs/damaged-backups.md#a-read-has-failed)"
+                            ? ". Retention waits until the data was read (docs/repositories.md#a-read-has-failed)"
                             : "");
         }
     }
