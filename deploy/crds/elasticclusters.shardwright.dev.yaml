@@ -1046,6 +1046,13 @@ spec:
                         - message: "restoreFrom.before needs date, time and zone,\
                             \ for example 2026-11-22T09:30:00Z or 2026-11-22T10:30:00+01:00"
                           rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
+                    follow:
+                      description: "true: a new cluster is a standby. It restores\
+                        \ each new backup over the last one, and serves no client.\
+                        \ Removing the field promotes it, which cannot be taken back.\
+                        \ It has no effect on a cluster that has served clients. Default:\
+                        \ false."
+                      type: boolean
                     ifNone:
                       description: "What happens if the repository has no snapshot\
                         \ at all. StartEmpty: the cluster starts without data. Wait:\
@@ -1740,6 +1747,39 @@ spec:
                     restore:
                       description: Name of the Restore.
                       type: string
+                    standby:
+                      description: Only for a cluster that has begun with spec.restoreFrom.follow.
+                      properties:
+                        refresh:
+                          description: The number of the last refresh that has succeeded.
+                          type: integer
+                        snapshot:
+                          description: The last snapshot that was restored and counted.
+                            Absent before the first.
+                          type: string
+                        stage:
+                          description: "Following, Promoting or Promoted. It never\
+                            \ goes back."
+                          enum:
+                            - Following
+                            - Promoted
+                            - Promoting
+                          type: string
+                        startedAt:
+                          description: When that snapshot began (RFC 3339). The cluster
+                            lacks later writes.
+                          type: string
+                        unfinished:
+                          description: The snapshot of a later restore that runs or
+                            has failed. Each index can be of either snapshot.
+                          type: string
+                        unusable:
+                          description: "With unfinished: the first indices that lack\
+                            \ a primary shard."
+                          items:
+                            type: string
+                          type: array
+                      type: object
                     state:
                       description: "Waiting or Restoring: the Services have no endpoints.\
                         \ Restored, StartedEmpty or Cancelled: spec.restoreFrom has\

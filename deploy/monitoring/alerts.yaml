@@ -243,11 +243,22 @@ spec:
           annotations:
             summary: 'If Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} were lost now, its data might not come back.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/RecoveryAtRisk.md
+        # The minutes are counted, because the condition can pause while the nodes change.
+        - alert: StandbyBehind
+          expr: |-
+            count_over_time(max by (namespace, name) (
+              shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason="RefreshBlocked"} == 1
+            )[30m:1m]) > 15
+            and on (namespace, name) shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason="RefreshBlocked"} == 1
+          labels: {severity: warning}
+          annotations:
+            summary: 'The standby {{ $labels.namespace }}/{{ $labels.name }} cannot restore the newest backup. For the cause: kubectl shardwright why {{ $labels.name }} -n {{ $labels.namespace }}'
+            runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/StandbyBehind.md
         # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck
           expr: |-
             max by (kind, namespace, name, reason) (
-              shardwright_resource_condition{type="Stalled", status="True", reason!="DataWouldBeLost"}
+              shardwright_resource_condition{type="Stalled", status="True", reason!~"DataWouldBeLost|RefreshBlocked"}
               unless on (kind, namespace, name, reason) shardwright_resource_condition{type="Succeeded", status="False"}
             ) == 1
           for: 10m

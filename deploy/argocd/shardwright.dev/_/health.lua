@@ -42,6 +42,10 @@ end
 if conditions[result] == nil then
   return {status = "Progressing", message = "the operator has not read the resource yet"}
 end
+-- A standby and its resources stay in this state until a promotion, and syncs must end meanwhile.
+if reason == "ClusterIsStandby" or (reason == "Standby" and not is("Reconciling", "True")) then
+  return health("Healthy", result)
+end
 -- The user has asked for this state: for example, a Migration waits for cutover.move, or the cluster is hibernated.
 -- make crds writes this list and the next one. A cluster is Stopped only because of a problem.
 local requested = {
@@ -70,6 +74,7 @@ end
 
 -- Without the condition Stalled, the reason decides. These can end by themselves.
 local waiting = {
+  ClusterIsStandby = true,
   ClusterMissing = true,
   ClusterNotFormed = true,
   ClusterRestoring = true,

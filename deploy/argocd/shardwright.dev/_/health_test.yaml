@@ -163,3 +163,15 @@ tests:
     status: Degraded
     message: "ObjectRefused: indexTemplates/logs: unknown setting [index.shards]"
   inputPath: testdata/content_refused.yaml
+- healthStatus:
+    status: Healthy
+    message: "Standby: it serves no client until it is promoted"
+  inputPath: testdata/cluster_standby.yaml
+- healthStatus:
+    status: Degraded
+    message: "RefreshBlocked: SnapshotRepository backups has no snapshot"
+  inputPath: testdata/cluster_standby_behind.yaml
+- healthStatus:
+    status: Healthy
+    message: "ClusterIsStandby: ElasticCluster logs is a standby"
+  inputPath: testdata/schedule_of_standby.yaml

@@ -170,6 +170,8 @@ rules:
     because: it is deleted
     edits: [{field: (synonymSets|lifecyclePolicies|ingestPipelines|componentTemplates|indexTemplates).NAME, is: [removed], if: *deletes}]
 
+  - notJudged: it promotes a standby, or makes a new cluster one
+    edits: [{field: restoreFrom.follow}]
   - notJudged: a recovery may bring back less, or older data
     edits:
       - {field: restoreFrom, is: [removed]}

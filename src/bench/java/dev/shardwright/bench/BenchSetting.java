@@ -36,6 +36,8 @@ public enum BenchSetting {
     RESTARTS("bench.restarts", 10),
     /** Documents in the sections documents and mapping. */
     DOCUMENTS("bench.documents", 1_000_000),
+    /** Documents of 10 KiB in each of the ten indices of the section standby. */
+    STANDBY_DOCUMENTS("bench.standby-documents", 20_000),
     /** Starts of the operator. */
     STARTS("bench.starts", 3),
     /** Changes of the leader. */

@@ -12,6 +12,7 @@ import dev.shardwright.bench.sections.PreviewSection;
 import dev.shardwright.bench.sections.RecoverySection;
 import dev.shardwright.bench.sections.RestartsSection;
 import dev.shardwright.bench.sections.ShardsSection;
+import dev.shardwright.bench.sections.StandbySection;
 import dev.shardwright.bench.sections.StartSection;
 import dev.shardwright.bench.sections.StatusSection;
 import dev.shardwright.bench.sections.WatchingSection;
@@ -49,7 +50,8 @@ final class Sections {
                 new WideRestartSection(),
                 new RestartsSection(),
                 new DocumentsSection(),
-                new MappingSection());
+                new MappingSection(),
+                new StandbySection());
     }
 
     private static Stream<Section> all() {

@@ -224,6 +224,11 @@ public enum ConditionReason implements Reason {
             "Elasticsearch refuses requests of the operator: a heap or a queue is full, or the license has expired",
             "reduce the load, [give the nodes more heap](changing-a-cluster.md#increase-the-heap-size), or renew"
                     + " the license"),
+    RefreshBlocked(
+            Stalled,
+            "True",
+            "a standby cannot restore the newest backup, so its data gets older",
+            "correct the cause in the message: see [the runbook](runbooks/StandbyBehind.md)"),
     RecoveryBlocked(
             Stalled,
             "True",
@@ -294,6 +299,11 @@ public enum ConditionReason implements Reason {
             "False",
             "the cluster began on empty volumes, and its repositories have not been read yet, or its data is not back",
             "wait. To follow the recovery, run " + CommonHelp.WATCH),
+    Standby(
+            Ready,
+            "False",
+            "the cluster follows the backups of another one, and serves no client",
+            "no action needed. To let it serve clients, [promote it](second-site.md#fail-over)"),
     NodesMissing(
             Ready,
             "False",

@@ -17,6 +17,10 @@ public enum ConnectionReason implements ExplainedReason {
             Urgency.Never,
             "the ElasticCluster is new, and waits until its repositories are read, or its data is back",
             "wait for the recovery. To follow it, run " + CommonHelp.WATCH),
+    ClusterIsStandby(
+            Urgency.Never,
+            "the ElasticCluster is a standby, and serves no client",
+            "no action needed. The resource continues after [a promotion](second-site.md#fail-over)"),
     // It is known that a hibernated cluster does no work for a resource.
     ClusterHibernated(
             Requested,
@@ -84,5 +88,10 @@ public enum ConnectionReason implements ExplainedReason {
     @Override
     public Explanation explanation() {
         return explanation;
+    }
+
+    /** Whether the cluster runs, but serves no client before its recovery ends. */
+    public static boolean isOfRecovery(Reason reason) {
+        return reason == ClusterRestoring || reason == ClusterIsStandby;
     }
 }

@@ -25,7 +25,10 @@ public record RecoveryStatus(
         @JsonPropertyDescription(
                 "What the recovery has paused: Lifecycles (ILM), Watches, and the rest by transient Settings."
                         + " After the recovery, the operator repeats its requests until this list is empty.")
-        List<Paused> paused) {
+        List<Paused> paused,
+
+        @JsonPropertyDescription("Only for a cluster that has begun with spec.restoreFrom.follow.")
+        StandbyStatus standby) {
 
     public RecoveryStatus {
         paused = Copies.of(paused);
@@ -39,13 +42,25 @@ public record RecoveryStatus(
         this(state, restore, message, failedAttempts, List.of());
     }
 
+    public RecoveryStatus(State state, String restore, String message, Integer failedAttempts, List<Paused> paused) {
+        this(state, restore, message, failedAttempts, paused, null);
+    }
+
+    public RecoveryStatus withStandby(StandbyStatus other) {
+        return new RecoveryStatus(state, restore, message, failedAttempts, paused, other);
+    }
+
+    public boolean isIn(StandbyStatus.Stage stage) {
+        return standby != null && standby.stage() == stage;
+    }
+
     public RecoveryStatus withMessage(String other) {
-        return new RecoveryStatus(state, restore, other, failedAttempts, paused);
+        return new RecoveryStatus(state, restore, other, failedAttempts, paused, standby);
     }
 
     public RecoveryStatus withPaused(Collection<Paused> left) {
         return new RecoveryStatus(
-                state, restore, message, failedAttempts, left.stream().sorted().toList());
+                state, restore, message, failedAttempts, left.stream().sorted().toList(), standby);
     }
 
     /** The parts of the pause during a recovery. */

@@ -65,11 +65,23 @@ public record RestoreFrom(
                 "true: all features in the snapshot are restored, with users, API keys and watches. false: not security"
                         + " and fleet; from a read-only repository, only those that are known to have no readable"
                         + " credentials. Default: false for a read-only repository, otherwise true.")
-        Boolean includeSecurity) {
+        Boolean includeSecurity,
+
+        @Reported
+        @JsonPropertyDescription(
+                "true: a new cluster is a standby. It restores each new backup over the last one, and serves no client."
+                        + " Removing the field promotes it, which cannot be taken back. It has no effect on a cluster that"
+                        + " has served clients. Default: false.")
+        Boolean follow) {
 
     /** Kibana encrypts its secrets with a key that is in no snapshot. */
     private static final Set<String> WITHOUT_CREDENTIALS = Set.of(
             "enrich", "geoip", "kibana", "machine_learning", "searchable_snapshots", "synonyms", "tasks", "transform");
+
+    /** Both ways to write false give the same digest as a spec from before the field existed. */
+    public RestoreFrom {
+        follow = Boolean.TRUE.equals(follow) ? follow : null;
+    }
 
     /** What happens if the repository has no snapshot. */
     public enum IfNone {
@@ -80,7 +92,7 @@ public record RestoreFrom(
     /** What a cluster without this field would ask of a repository. */
     public static RestoreFrom defaults(HasMetadata repository) {
         return new RestoreFrom(
-                new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null, null);
+                new RepositoryRef(repository.getMetadata().getName()), null, null, null, null, null, null, null);
     }
 
     /** @param isCopy whether the repository is read-only */
@@ -98,5 +110,14 @@ public record RestoreFrom(
 
     public boolean names(HasMetadata repository) {
         return repositoryRef.name().equals(repository.getMetadata().getName());
+    }
+
+    public boolean follows() {
+        return follow != null;
+    }
+
+    /** What counts once a promotion has begun, also if follow is set again. */
+    public RestoreFrom withoutFollow() {
+        return new RestoreFrom(repositoryRef, schedule, before, since, snapshot, ifNone, includeSecurity, null);
     }
 }

@@ -221,11 +221,10 @@ final class ClusterUsers implements AutoCloseable {
                 accounts = accounts.withRestoredKeys(true);
             }
             Optional<ResourceFinding> unsaved = update(stored.trust());
-            if (link instanceof LinkState.Unusable(var reason, var message)
-                    && reason == ConnectionReason.ClusterRestoring) {
+            if (link instanceof LinkState.Unusable(var reason, var message) && ConnectionReason.isOfRecovery(reason)) {
                 // The restore replaces all roles and API keys.
-                admitted.forEach(user -> write(
-                        user, UserState.notReady(ResourceFinding.waiting(ConnectionReason.ClusterRestoring, message))));
+                admitted.forEach(user ->
+                        write(user, UserState.notReady(ResourceFinding.waiting((ConnectionReason) reason, message))));
                 return SOON;
             }
             if (realm.isEmpty()) {

@@ -427,6 +427,23 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     }
 
     @Override
+    public Reply<Outcome<Map<String, Integer>>> shardCounts(String repository, String name) {
+        return snapshots.containsKey(name)
+                ? accepted(snapshots.get(name).indices.values().stream()
+                        .filter(index -> !index.lacking)
+                        .collect(Collectors.toMap(index -> index.name, index -> index.shards.size())))
+                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing");
+    }
+
+    @Override
+    public Reply<Outcome<Done>> putPersistentSettings(Map<String, JsonNode> settings) {
+        return putClusterSettings(
+                Set.of(),
+                () -> settings.forEach((key, value) ->
+                        persistentSettings.compute(key, (any, before) -> value.isNull() ? null : value)));
+    }
+
+    @Override
     public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
         change("deletes snapshot " + name);
         snapshots.remove(name);
@@ -438,6 +455,10 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     public Reply<Outcome<Done>> startRestore(String repository, String name, NewRestore restore) {
         if (restore.featureStates().stream().anyMatch(absentFeatures::contains)) {
             return refused(500, "snapshot_restore_exception", "those features are not installed on the current master");
+        }
+        if (!snapshots.containsKey(name)) {
+            return refused(
+                    500, "snapshot_restore_exception", "[" + repository + ":" + name + "] snapshot does not exist");
         }
         Map<String, FakeIndex> stored = snapshots.get(name).indices;
         Map<String, FakeIndex> restored = new TreeMap<>();
@@ -465,6 +486,18 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
             if (before != null && before.open) {
                 return refused(
                         500, "snapshot_restore_exception", "cannot restore index [" + target + "]: an open index");
+            }
+            if (before != null
+                    && before.shards.size() != stored.get(index).shards.size()) {
+                return refused(
+                        500,
+                        "snapshot_restore_exception",
+                        "cannot restore index [" + target + "] with [" + before.shards.size() + "] shards");
+            }
+            if (before == null
+                    && indices.values().stream()
+                            .anyMatch(other -> !other.system && other.aliases.containsKey(target))) {
+                return refused(400, "invalid_index_name_exception", "[" + target + "] already exists as alias");
             }
             if (stored.get(index).refusal.isPresent()) {
                 return refused(

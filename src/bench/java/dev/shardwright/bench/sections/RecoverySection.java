@@ -208,7 +208,8 @@ public final class RecoverySection implements Section {
     }
 
     /** Waits until the address of the Service answers a count of one index, which must have these documents. */
-    private Instant firstAnswer(Cluster cluster, int documents) {
+    static Instant firstAnswer(Cluster cluster, int documents) {
+        TestNamespace namespace = cluster.namespace();
         FastWaiting.until("an endpoint", () -> !cluster.endpoints().isEmpty());
         String address = namespace
                 .client()

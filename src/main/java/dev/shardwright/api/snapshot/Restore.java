@@ -1,6 +1,7 @@
 package dev.shardwright.api.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import dev.shardwright.api.StandbyStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -39,6 +40,22 @@ import io.fabric8.kubernetes.model.annotation.Version;
 public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implements Namespaced {
     /** Annotation on the Restore of a drill that is a recovery: whether one of the original would take its snapshot. */
     public static final String OF_RECOVERY_POINT = "shardwright.dev/of-recovery-point";
+
+    /** Annotation on the Restores of a standby: the stage in which its cluster has created it. */
+    public static final String STANDBY = "shardwright.dev/standby";
+
+    /** Whether it restores over the copy that a standby has, as a refresh or for the promotion. */
+    public boolean belongsToStandby() {
+        return purpose() == RestorePurpose.RECOVERY
+                && getMetadata().getAnnotations().containsKey(STANDBY);
+    }
+
+    /** Whether its cluster stays a standby after it. */
+    public boolean refreshesStandby() {
+        return belongsToStandby()
+                && StandbyStatus.Stage.Following.name()
+                        .equals(getMetadata().getAnnotations().get(STANDBY));
+    }
 
     /** Whether the recovery of a temporary cluster does its work. The schedule then writes its status. */
     public boolean onlyRecordsDrill() {

@@ -84,7 +84,7 @@ public final class ClusterLink implements AutoCloseable {
         return state instanceof LinkState.Usable
                         && !recovers
                         && entry.orElseThrow().recovery().isOpen()
-                ? LinkRule.restoring(cluster)
+                ? LinkRule.restoring(cluster, entry.orElseThrow().recovery().isStandby())
                 : state;
     }
 

@@ -59,7 +59,12 @@ final class LinkRule {
                         + new ClusterCommands(id.getNamespace().orElseThrow(), id.getName()).plugin("why"));
     }
 
-    static LinkState restoring(ResourceID id) {
+    static LinkState restoring(ResourceID id, boolean isStandby) {
+        if (isStandby) {
+            return new LinkState.Unusable(
+                    ConnectionReason.ClusterIsStandby,
+                    "ElasticCluster " + id.getName() + " is a standby. This resource continues when it is promoted");
+        }
         return new LinkState.Unusable(
                 ConnectionReason.ClusterRestoring,
                 "ElasticCluster " + id.getName()

@@ -1,5 +1,6 @@
 package dev.shardwright.cli.command;
 
+import dev.shardwright.cli.change.PromoteCommand;
 import dev.shardwright.cli.backup.BackupCommand;
 import dev.shardwright.cli.backup.SnapshotsCommand;
 import dev.shardwright.cli.change.PauseCommand;
@@ -39,6 +40,7 @@ enum CommandName {
     BACKUP(Section.BACKUPS, "Takes a snapshot now, as the schedule of the cluster would"),
     SNAPSHOTS(Section.BACKUPS, "Lists the snapshots in the storage of a SnapshotRepository, or of a cluster"),
     RESTORE(Section.BACKUPS, "Brings indices or data streams back from a snapshot"),
+    PROMOTE(Section.BACKUPS, "Lets a standby take the newest backup, and serve clients"),
     RESTART(Section.CHANGE, "Restarts one node, or all one after the other, by the rules of the operator"),
     STOP(Section.CHANGE, "Stops all nodes of a cluster, and keeps their data"),
     START(Section.CHANGE, "Starts a stopped cluster with its data"),
@@ -113,6 +115,7 @@ enum CommandName {
             case BACKUP -> new BackupCommand(computer);
             case SNAPSHOTS -> new SnapshotsCommand(computer);
             case RESTORE -> new RestoreIndicesCommand(computer);
+            case PROMOTE -> new PromoteCommand(computer);
             case RESTART -> new RestartCommand(computer);
             case STOP -> new StopCommand(computer);
             case START -> new StartCommand(computer);

@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.WorkStatus;
 import dev.shardwright.cli.kubectl.KubectlJson;
@@ -94,6 +95,10 @@ final class FirstScreen {
 
     private void addBackup(List<JsonNode> backups) {
         RecoveryPoint point = status.recoveryPoint();
+        if (status.recovery() != null && status.recovery().isIn(StandbyStatus.Stage.Following)) {
+            fact("Its data", StandbyData.text(status.recovery().standby()));
+            return;
+        }
         if (point == null) {
             boolean recovers = List.of("Waiting", "Restoring").contains(cluster.text("/status/recovery/state"));
             fact(

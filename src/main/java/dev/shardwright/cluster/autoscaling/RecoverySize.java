@@ -16,6 +16,7 @@ import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Before a recovery restores a snapshot, a pool gets the size that it had at that snapshot, within its limits. Measurements
@@ -31,11 +32,13 @@ final class RecoverySize {
         if (from == null || !AwaitedData.isMissing(cluster, seen, plan.bootstrap())) {
             return List.of();
         }
-        Optional<String> request = plan.bootstrap().uuid().map(uuid -> RecoveryState.request(uuid, from));
+        List<String> requests = plan.bootstrap().uuid().stream()
+                .flatMap(uuid -> Stream.of(from, from.withoutFollow()).map(asked -> RecoveryState.request(uuid, asked)))
+                .toList();
         return repositories.stream()
                 .filter(from::names)
                 .flatMap(repository -> RecoveryChoice.in(repository).stream())
-                .filter(choice -> request.isPresent() && request.get().equals(choice.request()))
+                .filter(choice -> requests.contains(choice.request()))
                 .flatMap(choice -> choice.poolSizes().stream())
                 .toList();
     }

@@ -5,14 +5,18 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.Paused;
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.target.Target;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.apply.KubernetesApi;
 import dev.shardwright.base.kubernetes.cache.BackgroundReads;
 import dev.shardwright.base.kubernetes.cache.CacheIndex;
 import dev.shardwright.base.kubernetes.errors.ApiErrors;
 import dev.shardwright.base.kubernetes.errors.Rejection;
+import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.recovery.plan.BackupAdvice;
@@ -20,6 +24,8 @@ import dev.shardwright.cluster.recovery.plan.ClusterRecoveryPoint;
 import dev.shardwright.cluster.recovery.plan.RecoveryAdvice;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
+import dev.shardwright.cluster.recovery.plan.RecoverySteps;
+import dev.shardwright.cluster.recovery.plan.StandbyRule;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -63,13 +69,14 @@ public record ClusterBackups(
         // The checks of a restore depend on the license. A first attempt to install it is enough, whatever its result.
         boolean isPrepared = cluster.getSpec().restoreFrom() == null
                 || (result.hasSettledNodes() && !result.credentials().license().isPending());
-        Step step = act(
-                result,
-                new RecoveryRule(
-                        cluster, isPrepared ? uuid : Optional.empty(), repositories, recoveries.apply(cluster)));
+        RecoveryRule rule = new RecoveryRule(
+                cluster, isPrepared ? uuid : Optional.empty(), repositories, recoveries.apply(cluster));
+        Step step = act(result, StandbyRule.orElse(rule, result.seen().claims(), withoutPrimary(result), result.now()));
         Optional<Problem> problem = step.isBlocked()
                 ? Optional.of(new Problem(
-                        ConditionReason.RecoveryBlocked,
+                        step.status().isIn(StandbyStatus.Stage.Following)
+                                ? ConditionReason.RefreshBlocked
+                                : ConditionReason.RecoveryBlocked,
                         StatusAdditions.NONE
                                 .withRecovery(Optional.of(step.status()))
                                 .progress(cluster)))
@@ -83,6 +90,16 @@ public record ClusterBackups(
                 repositories);
     }
 
+    private static List<String> withoutPrimary(ReconcileResult result) {
+        return result.facts().flatMap(Known::details).stream()
+                .flatMap(details -> details.shards().stream())
+                .filter(copy -> copy.primary() && !copy.isActive())
+                .map(ShardCopy::index)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     private StatusAdditions afterRecovery(ReconcileResult result, List<SnapshotRepository> repositories) {
         ElasticCluster cluster = result.cluster();
         Optional<RecoveryStatus> recovery = AwaitedData.recorded(cluster).map(ClusterBackups::asPast);
@@ -94,6 +111,7 @@ public record ClusterBackups(
                     failures.map(left -> before.withPaused(left.keySet())).orElse(before));
             advice.addAll(RecoveryAdvice.of(recovery.get(), failures.orElse(Map.of()), recoveries.apply(cluster)));
         }
+        RecoveryAdvice.aboutFollow(cluster).ifPresent(advice::add);
         ClusterRecoveryPoint rule = new ClusterRecoveryPoint(
                 Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
         Optional<RecoveryPoint> point = rule.among(repositories);
@@ -118,7 +136,7 @@ public record ClusterBackups(
         return ended.withMessage("the cluster started without restoring a snapshot");
     }
 
-    private Step act(ReconcileResult result, RecoveryRule rule) {
+    private Step act(ReconcileResult result, RecoverySteps rule) {
         if (!result.plan().mayAct()) {
             return rule.waiting("the recovery continues when the operator applies the spec", false);
         }
@@ -130,7 +148,7 @@ public record ClusterBackups(
             step = rule.unlessVolumesAreNewer(step, () -> releasedVolumes.apply(result.cluster()));
             // The annotation for awaited data is removed before the status ends the recovery, so no volume that clients
             // have written to has it.
-            mark(result.seen().claims(), step.status().state().isOpen());
+            mark(result.seen().claims(), AwaitedData.annotation(step.status()));
             step.create().ifPresent(api::create);
             rule.obsolete().forEach(restore -> api.delete(restore, "the recovery no longer needs it"));
         } catch (KubernetesClientException e) {
@@ -145,7 +163,7 @@ public record ClusterBackups(
      * Tries once to end the pause of lifecycles before the Services open. A later try could start something that a user
      * has stopped in the meantime.
      */
-    private Step afterFirstTry(ReconcileResult result, RecoveryRule rule, Step step) {
+    private Step afterFirstTry(ReconcileResult result, RecoverySteps rule, Step step) {
         if (result.uuid().isEmpty()) {
             return step.withPaused(List.of());
         }
@@ -174,10 +192,11 @@ public record ClusterBackups(
                         last.map(left -> List.copyOf(left.keySet())).orElse(paused)));
     }
 
-    private void mark(List<PersistentVolumeClaim> claims, boolean wanted) {
+    private void mark(List<PersistentVolumeClaim> claims, Optional<String> wanted) {
         claims.stream()
-                .filter(claim -> !wanted || !AwaitedData.isMarked(claim))
+                .filter(claim -> wanted.isEmpty()
+                        || !Labels.annotation(claim, AwaitedData.ANNOTATION).equals(wanted))
                 .forEach(claim -> api.patchMetadata(
-                        claim, Map.of(), Collections.singletonMap(AwaitedData.ANNOTATION, wanted ? "true" : null)));
+                        claim, Map.of(), Collections.singletonMap(AwaitedData.ANNOTATION, wanted.orElse(null))));
     }
 }

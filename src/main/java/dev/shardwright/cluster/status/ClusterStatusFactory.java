@@ -202,7 +202,7 @@ public final class ClusterStatusFactory {
                 return reconciling(
                         report, ConditionReason.ChangesPending, "spec.hibernate is true: the pods are being stopped");
             }
-            if (report.awaitsData()) {
+            if (report.awaitsData() && !report.isStandby()) {
                 return reconciling(
                         report,
                         ConditionReason.ChangesPending,

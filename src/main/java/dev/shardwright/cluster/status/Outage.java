@@ -87,6 +87,9 @@ final class Outage {
 
     /** What clients notice now. A node that is about to return to a cluster that serves is left out. */
     static Stream<Finding> current(ReconcileResult report) {
+        if (report.isStandby()) {
+            return Stream.empty();
+        }
         if (report.awaitsData() && !report.hibernates()) {
             return Stream.of(Finding.now(
                     ConditionReason.Recovering,

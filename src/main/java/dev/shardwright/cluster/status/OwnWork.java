@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.api.WorkStatus;
 import dev.shardwright.base.kubernetes.ShortList;
@@ -34,7 +35,9 @@ final class OwnWork {
             own.addDrains();
         }
         restarts.work(report.plan().mayAct() && !isStalled).ifPresent(own.work::add);
-        if (report.awaitsData()) {
+        boolean restores = report.additions().recovery().stream()
+                .anyMatch(recovery -> recovery.state() == RecoveryStatus.State.Restoring);
+        if (report.awaitsData() && (restores || !report.isStandby())) {
             own.add(report.additions().progress(report.cluster()));
         }
         if (own.work.isEmpty()

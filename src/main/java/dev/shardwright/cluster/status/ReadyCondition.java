@@ -53,7 +53,7 @@ final class ReadyCondition {
         if (report.awaitsData()) {
             return condition(
                     report,
-                    ConditionReason.Recovering,
+                    report.isStandby() ? ConditionReason.Standby : ConditionReason.Recovering,
                     ConditionMessages.withMissing(report, report.additions().progress(report.cluster())));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {

@@ -134,6 +134,11 @@ public record ReconcileResult(
         return AwaitedData.isMissing(cluster, seen, plan.bootstrap());
     }
 
+    /** Whether it awaits data because it follows the backups of another cluster. That needs no end. */
+    public boolean isStandby() {
+        return awaitsData() && recovery().isStandby();
+    }
+
     public RecoveryState recovery() {
         return RecoveryState.of(
                 Optional.ofNullable(cluster.getSpec().restoreFrom()),
@@ -314,7 +319,7 @@ public record ReconcileResult(
     }
 
     /** Facts that are recent enough to be reported as the current state. */
-    Optional<ElasticsearchFacts.Known> facts() {
+    public Optional<ElasticsearchFacts.Known> facts() {
         return isShortOutage()
                 ? seen.elasticsearch().known()
                 : seen.elasticsearch().fresh(now, BootstrapView.FRESH);

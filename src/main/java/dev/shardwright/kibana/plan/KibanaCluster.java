@@ -45,7 +45,7 @@ public record KibanaCluster(LinkState link, Optional<KibanaLogin> login, Optiona
         if (isExternal) {
             return ofLink == ConnectionReason.InvalidSpec ? KibanaReason.InvalidSpec : KibanaReason.SecretMissing;
         }
-        return ofLink == ConnectionReason.ClusterHibernated || ofLink == ConnectionReason.ClusterRestoring
+        return ofLink == ConnectionReason.ClusterHibernated || ConnectionReason.isOfRecovery(ofLink)
                 ? (ConnectionReason) ofLink
                 : KibanaReason.WaitingForCluster;
     }

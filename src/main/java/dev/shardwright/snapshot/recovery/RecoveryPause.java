@@ -5,6 +5,7 @@ import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.workflow.WaitingException;
 import java.util.Collection;
@@ -121,7 +122,9 @@ public final class RecoveryPause {
     /** Removes also what an attempt has added for the copy. A value that a user has set meanwhile stays. */
     public static void removeSettings(TargetCluster cluster) {
         Map<String, Optional<String>> own = new TreeMap<>();
-        cluster.require(DataApi::storedSettings).temporary().forEach((key, value) -> {
+        StoredSettings stored = cluster.require(DataApi::storedSettings);
+        StandbyPause.end(cluster, stored);
+        stored.temporary().forEach((key, value) -> {
             Optional<String> paused =
                     key.equals(RecoveryRate.SETTING) ? Optional.of(RecoveryRate.UNLIMITED.text()) : value(key);
             if (paused.equals(Optional.of(value.asText()))) {

@@ -81,6 +81,7 @@ final class OtherRepositoriesReader {
                 .filter(ready -> !ready.getStatus().equals("True")
                         && !ConnectionReason.ClusterNotFormed.isOf(ready)
                         && !ConnectionReason.ClusterRestoring.isOf(ready)
+                        && !ConnectionReason.ClusterIsStandby.isOf(ready)
                         && !SnapshotReason.ClusterChanging.isOf(ready)
                         && !RepositoryStatusFactory.isStep(ready))
                 .isPresent();

@@ -169,10 +169,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             registerReadOnly();
         }
         String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
-        run.write(report().restoring(Optional.of(Predecessor.in(catalog(), uuid)
-                .request(RecoveryState.request(uuid))
-                .observedGeneration(run.resource().getMetadata().getGeneration())
-                .build())));
+        run.write(report().restoring(
+                        Optional.of(Predecessor.in(catalog(), uuid)
+                                .request(RecoveryState.request(uuid))
+                                .observedGeneration(run.resource().getMetadata().getGeneration())
+                                .build()),
+                        false));
         run.repeatAfter(RETRY);
     }
 
@@ -195,9 +197,9 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 .failedAttempts(recovery.failedAttempts())
                 .observedGeneration(run.resource().getMetadata().getGeneration())
                 .build());
-        run.write(report().restoring(choice));
+        run.write(report().restoring(choice, recovery.isStandby()));
         run.repeatAfter(
-                choice.isPresent() && choice.get().snapshot() == null
+                choice.isPresent() && (choice.get().snapshot() == null || recovery.isStandby())
                         ? RETRY
                         : RepositoryStatusFactory.VERIFICATION_PERIOD);
     }

@@ -36,7 +36,7 @@ record FailedAttempts(RestoreRun at) {
      * Resets features that an earlier attempt has restored and the next one will not replace. An attempt restores them
      * before it writes its mark, so only their shards show that they come from a snapshot.
      */
-    private void removeOtherFeatures(SnapshotInfo next) {
+    void removeOtherFeatures(SnapshotInfo next) {
         List<String> replaced = Features.systemIndices(at.spec(), next);
         RestoredState state = new RestoredState(at.cluster(), at.restore(), RestoreRecord.withoutIndices(at.place()));
         List<String> others = at.cluster().require(DataApi::listIndices).readable().stream()

@@ -69,6 +69,7 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
 
     @Override
     public RestoreRecord copied(RestoreRun at, RestoreRecord record, RestoreProgress progress) {
+        StandbyCopy.of(at).ifPresent(copy -> copy.removeOthersThan(record));
         return record.recovery().isEmpty() || isIsolated ? record : new LeftOutData(at).afterCopy(record, progress);
     }
 
@@ -98,7 +99,11 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
         new TemporaryChanges(at.cluster()).setBack(record, () -> {
             if (hasSucceeded && !isIsolated) {
                 new RecoveredPolicies(at, record).resume();
-                endPause(at);
+                if (at.restore().refreshesStandby()) {
+                    new StandbyCopy(at).markAsComplete(record);
+                } else {
+                    endPause(at);
+                }
             }
         });
     }

@@ -23,6 +23,7 @@ import dev.shardwright.snapshot.restore.plan.preflight.ModuleIndices;
 import dev.shardwright.snapshot.restore.plan.preflight.MountCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
+import dev.shardwright.snapshot.restore.plan.preflight.StandbyCopyRule;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -54,20 +55,26 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             return at.check(Set.of()); // The Restore ends with that, and the indices stay.
         }
         at.awaitNodes();
+        Optional<StandbyCopy> standby = StandbyCopy.of(at);
+        standby.ifPresent(StandbyCopy::requireOwnData);
         new ClusterSettingOverrides(cluster()).removeBlocking();
-        new FailedAttempts(at).remove(marks, snapshot.get());
+        if (standby.isEmpty()) {
+            new FailedAttempts(at).remove(marks, snapshot.get());
+        }
         RecoveryPause.begin(cluster(), at.isCopy());
         RestoreRun.Checked first = check(SnapshotNotes.NONE, RecoveryChanges.NONE);
         if (!first.hasPassed()) {
             return first;
         }
 
+        standby.ifPresent(copy -> copy.prepareFor(snapshot.get()));
         ClusterTuning tuning = tuning();
         if (!Features.of(at.spec()).isEmpty()) {
             new TemporaryChanges(cluster()).tune(tuning);
         }
         RecoveredFeatures features = new RecoveredFeatures(at, snapshot.get());
         List<String> overridden = restoreState(features, marks, tuning);
+        standby.ifPresent(StandbyCopy::holdPause);
         RecoveryChanges restored = features.await();
         Optional<SnapshotNotes> found = SnapshotNotes.in(snapshot.get().metadata(), new Marks(cluster()).all());
         SnapshotNotes notes = found.orElse(SnapshotNotes.NONE);
@@ -114,7 +121,9 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         RestoreFacts facts =
                 RestoreFactsReader.read(cluster(), at.place(), notes.mounts().keySet());
         ModuleIndices ofModules = ModuleIndices.in(facts);
-        RestoreFacts others = facts.ignoring(ofModules.names());
+        Optional<StandbyCopyRule> standby = StandbyCopy.of(at).map(copy -> new StandbyCopyRule(facts));
+        RestoreFacts others =
+                standby.map(StandbyCopyRule::withoutCopy).orElse(facts).ignoring(ofModules.names());
         RecoveryChanges changes = before;
         Set<String> leftOut = new HashSet<>();
         while (true) {
@@ -128,8 +137,9 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                 }
             }
             if (leftOut.size() == known) {
-                RestoreRecord record = ofModules
-                        .overwrittenBy(checked.result().record())
+                RestoreRecord planned = checked.result().record();
+                RestoreRecord record = standby.map(rule -> rule.overwrittenBy(planned))
+                        .orElseGet(() -> ofModules.overwrittenBy(planned))
                         .with(changes.toBuilder().hidden(hidden).build());
                 return checked.with(isIsolated ? record : ModuleIndices.withSkippedLeftOut(record));
             }

@@ -97,7 +97,8 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
 
     private void add(ErrorOrigin origin, DoubtRule.Source source, Set<String> indices, String cause) {
         Optional<Evidence> evidence = origin.mayBeOfFiles() ? evidence() : Optional.empty();
-        if (evidence.isEmpty()) {
+        // The retention of the first site does not know what a standby reads.
+        if (evidence.isEmpty() || (at.restore().belongsToStandby() && isDeleted())) {
             return;
         }
         DoubtRule.Damage error = new DoubtRule.Damage(
@@ -135,9 +136,10 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
      * Elasticsearch reuses the files that they already have.
      */
     void read() {
-        // A recovery overwrites only new indices, which have none of the saved files.
-        Set<String> kept =
-                record.recovery().isPresent() ? Set.of() : record.inTheWay().keySet();
+        // Except in a standby, a recovery overwrites only new indices, which have none of the saved files.
+        Set<String> kept = record.recovery().isPresent() && !at.restore().belongsToStandby()
+                ? Set.of()
+                : record.inTheWay().keySet();
         Set<String> indices = namesInSnapshot(target -> !kept.contains(target));
         indices.removeAll(record.missing().keySet());
         boolean selectsAll = Features.selectsAllIndices(at.spec())

@@ -46,6 +46,23 @@ public final class RestoreFactsReader {
                 Set.of());
     }
 
+    /** The indices, data streams and aliases of the cluster. It does not read the repository. */
+    static RestoreFacts ofCluster(TargetCluster cluster) {
+        IndexList indices = cluster.require(DataApi::listIndices);
+        return new RestoreFacts(
+                Optional.empty(),
+                StoredSize.UNKNOWN,
+                cluster.ask(DataApi::identity),
+                indices.readable(),
+                indices.unreadable(),
+                cluster.ask(DataApi::dataStreams),
+                cluster.ask(DataApi::aliases),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                Set.of());
+    }
+
     public static MountCheck.Repositories repositories(TargetCluster cluster) {
         return new MountCheck.Repositories() {
             @Override

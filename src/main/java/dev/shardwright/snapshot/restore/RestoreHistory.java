@@ -57,7 +57,7 @@ final class RestoreHistory {
                 record.place(),
                 marks,
                 isHarmless,
-                isMarked ? restoredBefore(cluster, record) : Optional.empty(),
+                isMarked && !restore.belongsToStandby() ? restoredBefore(cluster, record) : Optional.empty(),
                 MarkedChangesRule.of(spec, record, facts));
         if (RestorePolicy.of(restore).request(restore, record).globalState()
                 && rule.refusal().isEmpty()) {
@@ -100,7 +100,7 @@ final class RestoreHistory {
                 }
             } catch (WaitingException e) {
                 // This may not be the cluster of the Restore, so its problems do not replace the missing Snapshot.
-                if (e.reason() == ConnectionReason.ClusterRestoring) {
+                if (ConnectionReason.isOfRecovery(e.reason())) {
                     recovery = Optional.of(e);
                 }
             }

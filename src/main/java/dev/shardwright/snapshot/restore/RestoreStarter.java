@@ -228,7 +228,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             streams = RestoredStreams.read(at.cluster(), spec(), record);
             start = detect(streams.record());
         }
-        if (start instanceof RestoreStart.NotStarted && !streams.found().isEmpty()) {
+        if (start instanceof RestoreStart.NotStarted
+                && !streams.found().isEmpty()
+                && !at.restore().belongsToStandby()) {
             throw createdByOthers("data stream " + streams.found().getFirst().name());
         }
         return new Seen(start, streams.record());

@@ -40,6 +40,7 @@ const PASSING = new Set([
     'ApiServerError',
     'Applying',
     'CertificateNotTrusted',
+    'ClusterIsStandby',
     'ClusterMissing',
     'ClusterNotFormed',
     'ClusterRestoring',

@@ -244,6 +244,10 @@ class AlertsTest {
                 "OperatorStuck warning",
                 Map.of(condition("ElasticCluster", "Reconciling", "False", "Paused"), "1x600"));
         fault(
+                31,
+                "StandbyBehind warning",
+                Map.of(condition("ElasticCluster", "Stalled", "True", "RefreshBlocked"), "1x60"));
+        fault(
                 12,
                 "DataWouldBeLost critical",
                 Map.of(condition("ElasticCluster", "Stalled", "True", "DataWouldBeLost"), "1x60"));

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
  */
 record OriginalCluster(FakeElasticsearch data, List<SnapshotRepository> repositories, Optional<String> home) {
     static OriginalCluster withSnapshot() {
+        return withSnapshot(namespace -> {});
+    }
+
+    /** @param later what happens after the first snapshot */
+    static OriginalCluster withSnapshot(Consumer<BackupNamespace> later) {
         BackupNamespace namespace = new BackupNamespace(1);
         SharedFilesCluster data = namespace.cluster;
         data.snapshotDuration = Duration.ofSeconds(1);
@@ -41,15 +47,20 @@ record OriginalCluster(FakeElasticsearch data, List<SnapshotRepository> reposito
                 .forEach(repository -> repository.resource.getMetadata().setNamespace("production"));
         archive.reconcile();
         namespace.repository.reconcile();
-        Snapshot snapshot = namespace.add(Snapshot.class, "last", "repositoryRef: {name: backups}");
+        take(namespace, "last");
+        later.accept(namespace);
+        List<SnapshotRepository> repositories = List.of(namespace.repository(), archive.resource);
+        return new OriginalCluster(data, repositories, namespace.kubernetes.home);
+    }
+
+    static void take(BackupNamespace namespace, String name) {
+        Snapshot snapshot = namespace.add(Snapshot.class, name, "repositoryRef: {name: backups}");
         snapshot.getMetadata().setNamespace("production");
         SnapshotsInNamespace turns = new SnapshotsInNamespace(namespace);
         for (int second = 0; second < 10 && !snapshot.hasFinished(); second++) {
             turns.run(snapshot);
-            data.clock.advance(Duration.ofSeconds(1));
+            namespace.cluster.clock.advance(Duration.ofSeconds(1));
         }
         assertThat(Conditions.isTrue(snapshot, "Succeeded")).isTrue();
-        List<SnapshotRepository> repositories = List.of(namespace.repository(), archive.resource);
-        return new OriginalCluster(data, repositories, namespace.kubernetes.home);
     }
 }

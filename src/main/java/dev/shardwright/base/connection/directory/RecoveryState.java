@@ -2,6 +2,7 @@ package dev.shardwright.base.connection.directory;
 
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.Digest;
 import java.util.List;
@@ -31,8 +32,11 @@ public record RecoveryState(
     /** @param status absent if the cluster has formed without spec.restoreFrom and without a writable repository */
     public static RecoveryState of(
             Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
+        boolean isPromoted = isOpen
+                && status.filter(found -> found.isIn(StandbyStatus.Stage.Promoting))
+                        .isPresent();
         return new RecoveryState(
-                status.isPresent() ? declared : Optional.empty(),
+                status.flatMap(found -> declared).map(from -> isPromoted ? from.withoutFollow() : from),
                 isOpen,
                 !isOpen && status.map(RecoveryStatus::state).equals(Optional.of(RecoveryStatus.State.Restored)),
                 declared,
@@ -53,5 +57,10 @@ public record RecoveryState(
     /** The field, if the cluster waits for a snapshot of this repository. */
     public Optional<RestoreFrom> awaited(SnapshotRepository repository) {
         return from.filter(wanted -> isOpen && wanted.names(repository));
+    }
+
+    /** Whether the cluster restores each new backup, and its promotion has not begun. */
+    public boolean isStandby() {
+        return isOpen && from.filter(RestoreFrom::follows).isPresent();
     }
 }

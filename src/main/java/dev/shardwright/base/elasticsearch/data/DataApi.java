@@ -44,6 +44,11 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi, SwapApi {
         return contentApi().clusterSettings();
     }
 
+    /** A null node removes a setting. */
+    default Reply<Outcome<Done>> putPersistentSettings(Map<String, JsonNode> settings) {
+        return contentApi().putClusterSettings(settings);
+    }
+
     /** The definitions of all ingest pipelines, by name. */
     default Reply<Outcome<Map<String, JsonNode>>> pipelines() {
         return Outcome.map(definitionApi().definitions(Definition.Kind.Pipeline), all -> all.orElse(Map.of()));

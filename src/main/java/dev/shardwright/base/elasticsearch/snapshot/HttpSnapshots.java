@@ -235,6 +235,19 @@ public interface HttpSnapshots extends SnapshotApi {
                 () -> sizes(repository, name, "/_status?filter_path=snapshots.indices.*.stats.total"));
     }
 
+    @Override
+    default Reply<Outcome<Map<String, Integer>>> shardCounts(String repository, String name) {
+        return client().askRefusable(
+                        Kind.TABLE,
+                        Request.get(
+                                path(repository, name)
+                                        + "?index_details=true&filter_path=snapshots.index_details.*.shard_count&master_timeout=3s",
+                                SnapshotJson.Sizes.class,
+                                SnapshotJson.Sizes::shardsByIndex),
+                        repository,
+                        name);
+    }
+
     private Reply<Outcome<Map<String, Long>>> sizes(String repository, String name, String query) {
         return client().askRefusable(
                         Kind.TABLE,

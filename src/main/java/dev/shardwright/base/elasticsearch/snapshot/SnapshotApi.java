@@ -70,6 +70,9 @@ public interface SnapshotApi {
     /** The bytes of each index in a snapshot. An index whose size the server does not know is missing. */
     Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name);
 
+    /** The number of primary shards of each index in a snapshot. An index that lacks a shard can be missing. */
+    Reply<Outcome<Map<String, Integer>>> shardCounts(String repository, String name);
+
     /** Deletes a snapshot, if it exists. One in progress is cancelled. */
     Reply<Outcome<Done>> deleteSnapshot(String repository, String name);
 

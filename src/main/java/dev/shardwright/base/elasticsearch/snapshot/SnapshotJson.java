@@ -116,6 +116,18 @@ final class SnapshotJson {
     }
 
     record Sizes(Optional<List<JsonNode>> snapshots) {
+        Map<String, Integer> shardsByIndex() {
+            Map<String, Integer> shards = new HashMap<>();
+            for (JsonNode snapshot : snapshots.orElse(List.of())) {
+                snapshot.path("index_details")
+                        .properties()
+                        .forEach(index -> shards.put(
+                                index.getKey(),
+                                index.getValue().path("shard_count").asInt()));
+            }
+            return shards;
+        }
+
         Map<String, Long> byIndex() {
             Map<String, Long> sizes = new HashMap<>();
             for (JsonNode snapshot : snapshots.orElse(List.of())) {

@@ -98,4 +98,13 @@ public final class AwaitedData {
     public static boolean isMarked(PersistentVolumeClaim claim) {
         return Labels.annotation(claim, ANNOTATION).isPresent();
     }
+
+    /** The value of the annotation. That of a standby has its stage, so that a promotion stays final without the status. */
+    public static Optional<String> annotation(RecoveryStatus recovery) {
+        return Optional.of(
+                        recovery.standby() == null
+                                ? "true"
+                                : recovery.standby().stage().name())
+                .filter(value -> recovery.state().isOpen());
+    }
 }

@@ -1,7 +1,9 @@
 package dev.shardwright.cluster.recovery.plan;
 
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.Paused;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.kubernetes.ClusterCommands;
@@ -10,6 +12,7 @@ import dev.shardwright.base.kubernetes.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a user should do after a recovery that has opened the Services with less than everything. It has no side effects. */
 public final class RecoveryAdvice {
@@ -42,6 +45,16 @@ public final class RecoveryAdvice {
                     + (failures.containsKey(part) ? ": " + ShortText.of(failures.get(part), 200) : ""));
         }
         return advice;
+    }
+
+    /** For a cluster that has served clients. */
+    public static Optional<String> aboutFollow(ElasticCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().restoreFrom())
+                .filter(RestoreFrom::follows)
+                .map(from ->
+                        "spec.restoreFrom.follow has no effect, because this cluster has served clients. Remove it, also"
+                                + " in Git, or the cluster comes back as a standby after a loss. To make it a standby, see"
+                                + " docs/second-site.md#the-way-back");
     }
 
     private static String aboutLeftOut(Restore restore) {

@@ -48,7 +48,8 @@ import java.util.stream.Collectors;
  * @param restores those that the cluster owns
  */
 public record RecoveryRule(
-        ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories, List<Restore> restores) {
+        ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories, List<Restore> restores)
+        implements RecoverySteps {
     /**
      * A recovery has several attempts, because a restore also fails if a node stops, or if the storage is away,
      * throttles, or refuses the credentials.
@@ -98,6 +99,7 @@ public record RecoveryRule(
         return uuid.isEmpty() ? Phase.FORMING : Phase.CHOOSING;
     }
 
+    @Override
     public Step next() {
         return switch (phase()) {
             case FORMING ->
@@ -141,6 +143,7 @@ public record RecoveryRule(
      * Replaces the start of an attempt, or the answer to an empty repository, by a stop if the {@link ReleasedVolumeRule}
      * has one. A user who names the snapshot or writes ifNone: StartEmpty has decided, and a copy has lost nothing.
      */
+    @Override
     public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
         ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
         Optional<String> stop = from() == null
@@ -170,7 +173,7 @@ public record RecoveryRule(
         });
     }
 
-    private static boolean isEmpty(RecoveryChoice choice) {
+    static boolean isEmpty(RecoveryChoice choice) {
         return Integer.valueOf(0).equals(choice.snapshots());
     }
 
@@ -191,6 +194,7 @@ public record RecoveryRule(
     }
 
     /** The Restores to delete. A running one must not change a cluster that serves clients, and failed ones would stay Stalled. */
+    @Override
     public List<Restore> obsolete() {
         return restores.stream()
                 .filter(restore -> !restore.isMarkedForDeletion() && (phase() == Phase.OPENING || isOutdated(restore)))
@@ -245,7 +249,7 @@ public record RecoveryRule(
     }
 
     /** Only a successful read since the last attempt counts: a repository that cannot be read is never empty. */
-    private Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
+    Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
         return RecoveryChoice.in(repository)
                 .filter(choice -> uuid.isPresent()
                         && RecoveryState.request(uuid.get(), from()).equals(choice.request())
@@ -282,7 +286,8 @@ public record RecoveryRule(
 
     private static String whyUnread(SnapshotRepository repository) {
         return Conditions.find(repository, "Ready")
-                .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready))
+                .filter(ready -> !ConnectionReason.ClusterRestoring.isOf(ready)
+                        && !ConnectionReason.ClusterIsStandby.isOf(ready))
                 .map(ready -> ": " + ready.getReason() + ": " + ready.getMessage())
                 .orElse("");
     }
@@ -391,7 +396,7 @@ public record RecoveryRule(
         return restore;
     }
 
-    private Step progress(Restore restore) {
+    Step progress(Restore restore) {
         RestoreStatus status = Objects.requireNonNullElseGet(restore.getStatus(), RestoreStatus::none);
         String message = (status.percent() == null ? "" : status.percent() + " % of ") + "snapshot "
                 + restore.getSpec().snapshot() + (status.eta() == null ? "" : ", about " + status.eta() + " left")
@@ -399,7 +404,7 @@ public record RecoveryRule(
         return step(State.Restoring, name(restore), message, isStalled(Conditions.in(restore)));
     }
 
-    private static String result(Restore restore) {
+    static String result(Restore restore) {
         return Conditions.find(restore, SUCCEEDED).map(Condition::getMessage).orElse("the Restore starts");
     }
 
@@ -417,7 +422,7 @@ public record RecoveryRule(
         return resource.getMetadata().getName();
     }
 
-    private static boolean hasSucceeded(Restore restore) {
+    static boolean hasSucceeded(Restore restore) {
         return Conditions.isTrue(restore, SUCCEEDED);
     }
 
@@ -439,7 +444,7 @@ public record RecoveryRule(
         return cluster.getSpec().restoreFrom();
     }
 
-    private Optional<SnapshotRepository> repository() {
+    Optional<SnapshotRepository> repository() {
         return Optional.ofNullable(from())
                 .flatMap(from -> repositories.stream().filter(from::names).findFirst());
     }
@@ -473,6 +478,7 @@ public record RecoveryRule(
                         .orElseGet(() -> from() == null && uuid.isPresent());
     }
 
+    @Override
     public Step waiting(String message, boolean isBlocked) {
         return step(State.Waiting, null, message, isBlocked);
     }

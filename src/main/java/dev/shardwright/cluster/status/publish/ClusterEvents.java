@@ -34,6 +34,7 @@ public final class ClusterEvents {
     private static final List<ConditionReason> STEPS = List.of(
             ConditionReason.NotFormed,
             ConditionReason.Recovering,
+            ConditionReason.Standby,
             ConditionReason.TakingOver,
             ConditionReason.Hibernating,
             ConditionReason.Hibernated);

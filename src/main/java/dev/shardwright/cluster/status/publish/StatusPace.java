@@ -5,6 +5,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.base.kubernetes.Backoff;
 import dev.shardwright.base.kubernetes.status.StatusGate;
@@ -79,6 +80,9 @@ public final class StatusPace {
                                 status.upgradeSnapshot().since()),
                 PlannedChange.isIn(status),
                 status.recovery() == null ? null : status.recovery().state(),
+                Optional.ofNullable(status.recovery())
+                        .map(RecoveryStatus::standby)
+                        .map(standby -> standby.withUnusable(List.of())),
                 status.recoveryPoint() == null
                         ? null
                         : Arrays.<Object>asList(

@@ -41,6 +41,7 @@ public final class ClusterVerdictRule {
             ConditionReason.NotFormed,
             ConditionReason.TakingOver,
             ConditionReason.Recovering,
+            ConditionReason.Standby,
             ConditionReason.PlannedDowntime,
             ConditionReason.Hibernating,
             ConditionReason.Hibernated);
@@ -213,7 +214,7 @@ public final class ClusterVerdictRule {
                 .filter(other -> other.state() == State.Working)
                 .map(this::claim);
         Stream<Claim> own = ownWork().map(work -> new Claim(State.Working, work.message(), null));
-        if (isTrue(ConditionType.Ready) && !isTrue(ConditionType.Reconciling)) {
+        if ((isTrue(ConditionType.Ready) || isStandby()) && !isTrue(ConditionType.Reconciling)) {
             return Stream.concat(others, own);
         }
         ConditionType waiting = isTrue(ConditionType.Ready) ? ConditionType.Reconciling : ConditionType.Ready;
@@ -224,6 +225,9 @@ public final class ClusterVerdictRule {
     private Claim atRest() {
         if (isStopped()) {
             return new Claim(State.Stopped, message(ConditionType.Ready), onCluster("start"));
+        }
+        if (isStandby()) {
+            return new Claim(State.Healthy, status.recovery().message(), null);
         }
         String cause = status.nodes() + " nodes are ready, and the health is " + status.health()
                 + ("yellow".equals(status.health()) ? ", because a replica needs a second data node" : "");
@@ -271,6 +275,13 @@ public final class ClusterVerdictRule {
         return Boolean.TRUE.equals(status.plannedChange())
                 || condition(ConditionType.Ready)
                         .filter(ready -> REQUESTED.stream().anyMatch(reason -> reason.isOf(ready)))
+                        .isPresent();
+    }
+
+    private boolean isStandby() {
+        return status.recovery() != null
+                && condition(ConditionType.Ready)
+                        .filter(ConditionReason.Standby::isOf)
                         .isPresent();
     }
 

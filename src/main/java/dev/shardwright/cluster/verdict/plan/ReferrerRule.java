@@ -44,6 +44,7 @@ public final class ReferrerRule {
             ConnectionReason.ClusterMissing,
             ConnectionReason.ClusterNotFormed,
             ConnectionReason.ClusterRestoring,
+            ConnectionReason.ClusterIsStandby,
             ConnectionReason.ClusterHibernated,
             SnapshotReason.ClusterChanging,
             SnapshotReason.NotVerifiedByAllNodes,

@@ -114,7 +114,7 @@ public record KibanaConditions(
 
     private Optional<Instant> since() {
         // The cluster reports a recovery that makes no progress.
-        boolean isRestoring = noAnswer.filter(why -> why.reason() == ConnectionReason.ClusterRestoring)
+        boolean isRestoring = noAnswer.filter(why -> ConnectionReason.isOfRecovery(why.reason()))
                 .isPresent();
         return work().filter(work -> !isRestoring).map(work -> WaitRule.since(kibana, work, rollout, now));
     }

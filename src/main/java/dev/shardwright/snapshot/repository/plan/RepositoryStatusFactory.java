@@ -57,8 +57,9 @@ public record RepositoryStatusFactory(
         return unread(with("False", reason, message));
     }
 
-    public SnapshotRepositoryStatus restoring(Optional<RecoveryChoice> choice) {
-        return unknown(ConnectionReason.ClusterRestoring, RESTORING).toBuilder()
+    public SnapshotRepositoryStatus restoring(Optional<RecoveryChoice> choice, boolean isStandby) {
+        return unknown(isStandby ? ConnectionReason.ClusterIsStandby : ConnectionReason.ClusterRestoring, RESTORING)
+                .toBuilder()
                 .recovery(choice.orElse(null))
                 .earlier(null)
                 .recoveryPoint(null)

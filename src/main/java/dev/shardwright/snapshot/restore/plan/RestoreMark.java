@@ -46,9 +46,9 @@ public record RestoreMark(
                 spec.rename());
     }
 
-    /** Drills and Migrations create many Restores, and each of them only once. */
+    /** Drills, Migrations and standbys create many Restores, and each of them only once. */
     public static boolean isNeeded(Restore restore) {
-        return RestoreUse.isAttempt(restore)
+        return (RestoreUse.isAttempt(restore) && !restore.refreshesStandby())
                 || restore.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
     }

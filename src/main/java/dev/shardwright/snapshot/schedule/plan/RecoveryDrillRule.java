@@ -55,7 +55,7 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
     Optional<RestoreFrom> restoreFrom() {
         return run().flatMap(Run::nameInRepository)
                 .map(snapshot -> new RestoreFrom(
-                        new RepositoryRef(place()), null, null, null, snapshot, RestoreFrom.IfNone.Wait, false));
+                        new RepositoryRef(place()), null, null, null, snapshot, RestoreFrom.IfNone.Wait, false, null));
     }
 
     /**

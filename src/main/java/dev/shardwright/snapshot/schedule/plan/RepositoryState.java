@@ -38,9 +38,23 @@ public record RepositoryState(boolean isReady, Reason reason, String message) {
                     "ElasticCluster " + repository.getSpec().clusterName()
                             + " is hibernated, so no run starts. If one is due meanwhile, it starts when the nodes run again");
         }
+        if (Conditions.find(repository, "Ready")
+                .filter(ConnectionReason.ClusterIsStandby::isOf)
+                .isPresent()) {
+            return new RepositoryState(
+                    false,
+                    ConnectionReason.ClusterIsStandby,
+                    "ElasticCluster " + repository.getSpec().clusterName()
+                            + " is a standby, so no run starts before its promotion");
+        }
         return RepositoryReadiness.blocker(repository)
                 .map(why -> new RepositoryState(false, SnapshotReason.RepositoryNotReady, why))
                 .orElse(READY);
+    }
+
+    /** Whether no run is due, and none counts as missed. */
+    boolean holdsRuns() {
+        return isHibernated() || reason == ConnectionReason.ClusterIsStandby;
     }
 
     boolean isHibernated() {

@@ -37,13 +37,13 @@ public record SchedulePlan(Optional<ScheduleChange> change, SnapshotScheduleStat
         RecordedTimes drillTimes = spec.drill() == null
                 ? drills.followingNothing()
                 : drills.following(spec.drill().schedule(), spec.timeZone(), since);
-        boolean isHibernated = view.repositoryState().isHibernated();
-        if (!isHibernated && view.wasHibernated()) {
+        boolean holdsRuns = view.repositoryState().holdsRuns();
+        if (!holdsRuns && view.heldRuns()) {
             runTimes = runTimes.resumed(parsed.runs(), now);
             drillTimes = drillTimes.resumed(parsed.drills(), now);
         }
-        Optional<Cron> runCron = isHibernated ? Optional.empty() : parsed.runs();
-        Optional<Cron> drillCron = isHibernated ? Optional.empty() : parsed.drills();
+        Optional<Cron> runCron = holdsRuns ? Optional.empty() : parsed.runs();
+        Optional<Cron> drillCron = holdsRuns ? Optional.empty() : parsed.drills();
         RunRule run = RunRule.of(view, runTimes, runCron, now);
         DrillRule drill = DrillRule.of(view, drillTimes, drillCron, now);
         Optional<RetentionRule> retention = RetentionRule.of(view, parsed, now);

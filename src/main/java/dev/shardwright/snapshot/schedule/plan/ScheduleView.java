@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.schedule.plan;
 
 import dev.shardwright.api.ClusterRef;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryPoint;
@@ -183,9 +184,12 @@ public record ScheduleView(
                 && Urgencies.of(repository().orElseThrow(), ready.get()) == Urgency.Never;
     }
 
-    /** Whether the stored status says that the cluster is hibernated. */
-    boolean wasHibernated() {
-        return Conditions.saysClusterHibernated(schedule);
+    /** Whether the stored status says that the cluster is hibernated, or a standby. */
+    boolean heldRuns() {
+        return Conditions.saysClusterHibernated(schedule)
+                || Conditions.find(schedule, "Ready")
+                        .filter(ConnectionReason.ClusterIsStandby::isOf)
+                        .isPresent();
     }
 
     /** The ElasticCluster of the repository, if it has one and it exists. */

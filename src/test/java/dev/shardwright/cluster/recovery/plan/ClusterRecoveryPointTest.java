@@ -113,7 +113,7 @@ class ClusterRecoveryPointTest {
     }
 
     private static RestoreFrom from(String repository, String schedule) {
-        return new RestoreFrom(new RepositoryRef(repository), schedule, null, null, null, null, null);
+        return new RestoreFrom(new RepositoryRef(repository), schedule, null, null, null, null, null, null);
     }
 
     private static SnapshotRepository stalled(SnapshotRepository repository, String reason) {

@@ -79,7 +79,14 @@ class RecoveryDrillRuleTest {
         begin(TAKES_THE_RUN);
         assertThat(cluster.getSpec().restoreFrom())
                 .isEqualTo(new RestoreFrom(
-                        new RepositoryRef("nightly-drill"), null, null, null, "taken", RestoreFrom.IfNone.Wait, false));
+                        new RepositoryRef("nightly-drill"),
+                        null,
+                        null,
+                        null,
+                        "taken",
+                        RestoreFrom.IfNone.Wait,
+                        false,
+                        null));
         assertThat(Labels.isTrue(cluster, Labels.ISOLATED)).isTrue();
         assertThat(cluster.getSpec().nodePools().getFirst().roles())
                 .containsExactly(NodeRole.MASTER, NodeRole.DATA, NodeRole.INGEST);

@@ -48,6 +48,23 @@ class WaitingScheduleTest {
         assertThat(hibernated.nextDrill()).isNull();
     }
 
+    @Test
+    void scheduleOfAStandbyNeedsNobodyAndStartsAfterThePromotion() {
+        repository("Unknown", "ClusterIsStandby");
+        scene.settled("2026-11-02T04:30:00Z");
+
+        SchedulePlan later = scene.settled("2026-12-09T05:00:01Z");
+
+        assertThat(scene.snapshots).isEmpty();
+        assertThat(conditions()).contains("Ready=False ClusterIsStandby").noneMatch(one -> one.startsWith("Stalled"));
+        assertThat(later.status().nextRun()).as("no backup becomes overdue").isNull();
+
+        repository("True", "Verified");
+        scene.settled("2026-12-09T08:15:00Z");
+
+        assertThat(scene.snapshots).hasSize(1);
+    }
+
     /** A cluster that is hibernated every night at the time of its schedule must still get backups. */
     @Test
     void oneRunStartsWhenTheClusterIsBackAndHasThatTimeInItsName() {

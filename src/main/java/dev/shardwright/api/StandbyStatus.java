@@ -1,0 +1,45 @@
+package dev.shardwright.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+
+/** The data of a cluster that follows the backups of another one, and how far its promotion is. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record StandbyStatus(
+        @JsonPropertyDescription("Following, Promoting or Promoted. It never goes back.")
+        Stage stage,
+
+        @JsonPropertyDescription("The last snapshot that was restored and counted. Absent before the first.")
+        String snapshot,
+
+        @JsonPropertyDescription("When that snapshot began (RFC 3339). The cluster lacks later writes.")
+        String startedAt,
+
+        @JsonPropertyDescription("The number of the last refresh that has succeeded.")
+        Integer refresh,
+
+        @JsonPropertyDescription(
+                "The snapshot of a later restore that runs or has failed. Each index can be of either snapshot.")
+        String unfinished,
+
+        @JsonPropertyDescription("With unfinished: the first indices that lack a primary shard.")
+        List<String> unusable) {
+    /** Annotation with the cluster UUID: promotes a standby with the data that it has, without reading the repository. */
+    public static final String PROMOTE_AS_IS = "shardwright.dev/promote-as-is";
+
+    public StandbyStatus {
+        unusable = Copies.of(unusable);
+    }
+
+    public StandbyStatus withUnusable(List<String> indices) {
+        return new StandbyStatus(stage, snapshot, startedAt, refresh, unfinished, indices);
+    }
+
+    /** The stages of a standby. */
+    public enum Stage {
+        Following,
+        Promoting,
+        Promoted
+    }
+}

@@ -1,0 +1,156 @@
+package dev.shardwright.cli.change;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.StandbyStatus;
+import dev.shardwright.api.StandbyStatus.Stage;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.ResourceName;
+import dev.shardwright.cli.kubectl.StoredResource;
+import dev.shardwright.cli.status.StandbyData;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.Printable;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code promote}. */
+@Command(
+        customSynopsis = "kubectl shardwright promote NAME [--as-is]",
+        description = {
+            "It removes spec.restoreFrom.follow, and waits until the standby serves clients. This cannot be taken back.",
+            "It then prints the command that lets the cluster write backups."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  kubectl shardwright promote search --dry-run", "  kubectl shardwright promote search -n shop"})
+public final class PromoteCommand extends ChangingCommand {
+    @Option(names = "--as-is", description = "serve the data that it has, without reading the repository")
+    boolean asIs;
+
+    public PromoteCommand(Computer computer) {
+        super(computer, OwnKind.ElasticCluster);
+    }
+
+    @Override
+    void request(StoredResource before) {
+        StandbyStatus standby = standby(before)
+                .filter(found ->
+                        !before.text("/spec/restoreFrom/repositoryRef/name").isEmpty())
+                .orElseThrow(
+                        () -> new CommandFailure(before.id() + " is no standby. Only a cluster that was created with"
+                                + " spec.restoreFrom.follow can be promoted. See: "
+                                + kubectl.advised("status", before.id().name())));
+        if (standby.stage() != Stage.Promoted) {
+            requireUnpaused(before, "promote");
+            if (before.hibernates()) {
+                throw new CommandFailure(before.id() + " is stopped. First run: "
+                        + kubectl.advised("start", before.id().name()));
+            }
+            tell(asIs ? ownData(before, standby) : newestBackup(before, standby));
+        }
+        if (asIs && standby.stage() != Stage.Promoted && !isDryRun) {
+            // First, so that no restore starts for the removal of the field.
+            kubectl.start(
+                            "annotate",
+                            before.id().kind().type(),
+                            before.id().name(),
+                            "--overwrite",
+                            StandbyStatus.PROMOTE_AS_IS + "=" + before.text("/status/clusterUUID"),
+                            "-o",
+                            "json")
+                    .json();
+        }
+        if (isDryRun || before.json().at("/spec/restoreFrom").has("follow")) {
+            set(before, List.of("restoreFrom", "follow"), NullNode.getInstance());
+        }
+    }
+
+    /** The output of a dry run is a manifest. */
+    private void tell(String text) {
+        if (isDryRun) {
+            computer.warn(text);
+        } else {
+            computer.print(text);
+        }
+    }
+
+    private String ownData(StoredResource cluster, StandbyStatus standby) {
+        if (standby.snapshot() == null) {
+            throw new CommandFailure(cluster.id() + " has not restored a backup yet, so it has no data to serve. See: "
+                    + kubectl.advised("why", cluster.id().name()));
+        }
+        return "It will serve " + StandbyData.text(standby)
+                + ".\nIt will lack all later writes, also those in newer backups.";
+    }
+
+    /** Nothing is changed while it is known that the promotion would only wait. */
+    private String newestBackup(StoredResource cluster, StandbyStatus standby) {
+        StoredResource repository = kubectl.read(repository(cluster));
+        String snapshot = repository.text("/status/recovery/snapshot");
+        boolean isRead =
+                repository.text("/metadata/generation").equals(repository.text("/status/recovery/observedGeneration"));
+        if (!isRead || snapshot.isEmpty()) {
+            String stop = Printable.message(repository.text("/status/recovery/message"));
+            String why = isRead
+                    ? "has no backup to take: " + (stop.isEmpty() ? "it is empty" : stop)
+                    : "has not been read: " + repository.message("Ready");
+            throw new CommandFailure("nothing was changed, because " + repository.id() + " " + why
+                    + (standby.snapshot() == null
+                            ? ""
+                            : "\nThe standby has " + StandbyData.text(standby) + ".\nTo serve that: "
+                                    + kubectl.advised("promote", cluster.id().name(), "--as-is")));
+        }
+        return "It will serve " + StandbyData.snapshot(snapshot, repository.text("/status/recovery/startedAt"))
+                + ", or a newer backup if one has just ended.\nIt will lack all writes that the first site has accepted since then.";
+    }
+
+    @Override
+    void finish(StoredResource before) {
+        waitFor(before.id(), PromoteCommand::serves, Optional.of(before));
+        StoredResource after = kubectl.read(before.id());
+        computer.print(before.id() + " serves clients: " + Printable.message(after.text("/status/recovery/message")));
+        ResourceName repository = repository(before);
+        if (!kubectl.read(repository).json().at("/spec/readOnly").asBoolean() && !asIs) {
+            waitFor(repository, now -> now.isTrue("Ready") || now.isFalse("Ready"), Optional.empty());
+        }
+        computer.print(aboutBackups(kubectl.read(repository)));
+    }
+
+    private static boolean serves(StoredResource now) {
+        Stage stage = standby(now).map(StandbyStatus::stage).orElse(Stage.Promoting);
+        requireKept(
+                stage != Stage.Following
+                        || !now.json().at("/spec/restoreFrom/follow").asBoolean(),
+                now,
+                "restoreFrom.follow");
+        // A cluster that serves what it has can be red.
+        return stage == Stage.Promoted && !List.of("Standby", "Recovering").contains(now.reason("Ready"));
+    }
+
+    private String aboutBackups(StoredResource repository) {
+        if (repository.json().at("/spec/readOnly").asBoolean()) {
+            return "It takes no backups, because " + repository.id() + " is read-only.";
+        }
+        if (repository.isTrue("Ready")) {
+            return "It writes its backups to " + repository.id() + ".";
+        }
+        return repository.reason("Ready").equals(SnapshotReason.SecondWriter.name())
+                ? "It takes no backups yet: " + kubectl.inContext(repository, repository.message("Ready"))
+                : "It takes no backups until its repository works, and it is confirmed as the writer. For the command: "
+                        + kubectl.advised("why", repository.id().toString());
+    }
+
+    private static ResourceName repository(StoredResource cluster) {
+        return new ResourceName(OwnKind.SnapshotRepository, cluster.text("/spec/restoreFrom/repositoryRef/name"));
+    }
+
+    private static Optional<StandbyStatus> standby(StoredResource cluster) {
+        return Optional.ofNullable(cluster.status(ElasticClusterStatus.class))
+                .map(ElasticClusterStatus::recovery)
+                .map(RecoveryStatus::standby);
+    }
+}

@@ -1,0 +1,303 @@
+package dev.shardwright.cluster.recovery.plan;
+
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpecBuilder;
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RecoveryStatus.Paused;
+import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.StandbyStatus;
+import dev.shardwright.api.StandbyStatus.Stage;
+import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.kubernetes.ShortText;
+import dev.shardwright.base.kubernetes.Timestamps;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
+import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The next step of a standby, which is a recovery that has not ended. Each refresh is the first attempt that the
+ * {@link RecoveryRule} would start now. The promotion is that rule itself, over the data of the last refresh. It has no side
+ * effects.
+ */
+public final class StandbyRule implements RecoverySteps {
+    /** A single refresh also fails if a node stops, or if retention deletes its snapshot. */
+    private static final int FAILURES_UNTIL_STALLED = 3;
+
+    private static final int MOST_UNUSABLE = 10;
+
+    private final ElasticCluster cluster;
+    private final Stage stage;
+    private final Refreshes refreshes;
+    private final RecoveryRule recovery;
+    private final StandbyStatus data;
+    private final Instant now;
+
+    private StandbyRule(RecoveryRule all, Stage stage, Refreshes refreshes, List<String> withoutPrimary, Instant now) {
+        this.cluster = all.cluster();
+        this.stage = stage;
+        this.refreshes = refreshes;
+        this.now = now;
+        this.recovery = new RecoveryRule(
+                stage == Stage.Following ? cluster : withoutFollow(cluster),
+                all.uuid(),
+                all.repositories(),
+                refreshes.others());
+        StandbyStatus known = refreshes.status(stage);
+        this.data = known.unfinished() == null
+                ? known
+                : known.withUnusable(
+                        withoutPrimary.stream().limit(MOST_UNUSABLE).toList());
+    }
+
+    /**
+     * The rule for a standby; that of the recovery for any other cluster. The status, the volume claims and the Restores each
+     * show that a promotion has begun, and one of them is enough.
+     *
+     * @param withoutPrimary the indices that lack a primary shard
+     */
+    public static RecoverySteps orElse(
+            RecoveryRule rule, List<PersistentVolumeClaim> claims, List<String> withoutPrimary, Instant now) {
+        ElasticCluster cluster = rule.cluster();
+        Optional<RestoreFrom> from = Optional.ofNullable(cluster.getSpec().restoreFrom());
+        Optional<StandbyStatus> recorded = AwaitedData.recorded(cluster).map(RecoveryStatus::standby);
+        List<String> stages = Stream.of(
+                        recorded.map(StandbyStatus::stage).map(Stage::name).stream(),
+                        claims.stream().flatMap(claim -> Labels.annotation(claim, AwaitedData.ANNOTATION).stream()),
+                        rule.restores().stream()
+                                .flatMap(restore -> Labels.annotation(restore, Restore.STANDBY).stream()))
+                .flatMap(names -> names)
+                .toList();
+        boolean follows = from.filter(RestoreFrom::follows).isPresent();
+        boolean hasBegun = stages.contains(Stage.Promoting.name());
+        if (!hasBegun
+                && !stages.contains(Stage.Following.name())
+                && !(follows && rule.restores().isEmpty())) {
+            return rule;
+        }
+        // The removal of all of spec.restoreFrom is no promotion, because a revert in Git removes it too.
+        boolean promotes = hasBegun || isAskedAsIs(cluster) || (from.isPresent() && !follows);
+        return new StandbyRule(
+                rule,
+                promotes ? Stage.Promoting : Stage.Following,
+                new Refreshes(rule.restores(), recorded),
+                withoutPrimary,
+                now);
+    }
+
+    /** The UUID keeps the decision from applying to a later cluster with the same manifest. */
+    private static boolean isAskedAsIs(ElasticCluster cluster) {
+        return Labels.annotation(cluster, StandbyStatus.PROMOTE_AS_IS)
+                .filter(uuid -> cluster.getStatus() != null
+                        && uuid.equals(cluster.getStatus().clusterUUID()))
+                .isPresent();
+    }
+
+    private static ElasticCluster withoutFollow(ElasticCluster cluster) {
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        ElasticCluster promoted = new ElasticCluster();
+        promoted.setMetadata(cluster.getMetadata());
+        promoted.setStatus(cluster.getStatus());
+        promoted.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
+                .restoreFrom(from == null ? null : from.withoutFollow())
+                .build());
+        return promoted;
+    }
+
+    @Override
+    public Step next() {
+        if (servesAsIs()) {
+            return described(asIs());
+        }
+        return described(refreshes
+                .running()
+                .map(recovery::progress)
+                .map(step -> new Step(step.status(), step.isBlocked() || keepsFailing(), Optional.empty()))
+                .or(this::withoutSnapshot)
+                .orElseGet(() -> stage == Stage.Following && !isCancelled() ? follow() : promote()));
+    }
+
+    /** A standby never starts empty, so it needs one complete refresh. */
+    private boolean servesAsIs() {
+        return isAskedAsIs(cluster)
+                && data.snapshot() != null
+                && refreshes.others().stream().noneMatch(RecoveryRule::hasSucceeded);
+    }
+
+    private boolean isCancelled() {
+        return cluster.getSpec().restoreFrom() == null;
+    }
+
+    private boolean keepsFailing() {
+        return stage == Stage.Following && refreshes.failures() >= FAILURES_UNTIL_STALLED;
+    }
+
+    private Optional<RecoveryChoice> choice() {
+        return recovery.repository().flatMap(recovery::currentChoice);
+    }
+
+    /** The repository is empty, or a fact speaks against its newest backup. An attempt that has begun goes on. */
+    private Optional<Step> withoutSnapshot() {
+        if (refreshes.others().stream()
+                .anyMatch(attempt -> !attempt.hasFinished() || RecoveryRule.hasSucceeded(attempt))) {
+            return Optional.empty();
+        }
+        return choice().filter(choice -> choice.snapshot() == null)
+                .map(choice -> RecoveryRule.isEmpty(choice)
+                        ? "SnapshotRepository "
+                                + cluster.getSpec()
+                                        .restoreFrom()
+                                        .repositoryRef()
+                                        .name()
+                                + " has no snapshot. Check its bucket and path, or take a backup of the first site"
+                        : choice.message())
+                .map(why -> recovery.waiting(why, true));
+    }
+
+    private Step follow() {
+        Step first = recovery.next();
+        if (first.create().isEmpty()) {
+            return recovery.waiting(withData(first.status().message()), first.isBlocked() || keepsFailing());
+        }
+        Restore wanted = first.create().get();
+        Optional<Restore> same = refreshes.last().filter(last -> last.getSpec().equals(wanted.getSpec()));
+        if (same.filter(RecoveryRule::hasSucceeded).isPresent() && data.unfinished() == null) {
+            return recovery.waiting(withData("it serves no client until it is promoted"), false);
+        }
+        return same.filter(last -> !RecoveryRule.hasSucceeded(last) && now.isBefore(refreshes.retryAt(last)))
+                .map(failed -> recovery.waiting(failure(failed), keepsFailing()))
+                .orElseGet(() -> start(
+                        wanted, refreshes.nextName(cluster.getMetadata().getName()), first.status(), keepsFailing()));
+    }
+
+    private String withData(String message) {
+        return (data.snapshot() == null
+                        ? "this standby has no data yet"
+                        : "this standby has the data of " + lastSnapshot())
+                + "; " + message;
+    }
+
+    private String lastSnapshot() {
+        return "snapshot " + data.snapshot() + ", which began at " + data.startedAt();
+    }
+
+    private String failure(Restore failed) {
+        return "snapshot " + failed.getSpec().snapshot() + " was not restored: "
+                + ShortText.of(RecoveryRule.result(failed), 650)
+                + ". The next attempt starts with a new backup, or at " + Timestamps.text(refreshes.retryAt(failed))
+                + ". To start it now: "
+                + commands().kubectl("delete esrestore " + failed.getMetadata().getName());
+    }
+
+    private Step promote() {
+        Step step = recovery.next();
+        return step.create()
+                .map(wanted -> start(wanted, wanted.getMetadata().getName(), step.status(), false))
+                .orElse(step);
+    }
+
+    private Step start(Restore wanted, String name, RecoveryStatus status, boolean isBlocked) {
+        wanted.setMetadata(new ObjectMetaBuilder(wanted.getMetadata())
+                .withName(name)
+                .addToAnnotations(Restore.STANDBY, stage.name())
+                .build());
+        return new Step(
+                new RecoveryStatus(status.state(), name, status.message(), status.failedAttempts()),
+                isBlocked,
+                Optional.of(wanted));
+    }
+
+    private Step asIs() {
+        if (refreshes.restores().stream().anyMatch(restore -> !restore.hasFinished())) {
+            return recovery.waiting("the operator stops the restore that runs", false);
+        }
+        String message = "promoted without a last restore, with the data of " + lastSnapshot()
+                + (data.unfinished() == null
+                        ? ""
+                        : ". The restore of snapshot " + data.unfinished()
+                                + " has not ended, so each index can be of either snapshot, or be missing")
+                + (data.unusable().isEmpty()
+                        ? ""
+                        : ". These indices lacked a shard: " + ShortList.of(data.unusable(), MOST_UNUSABLE));
+        return new Step(new RecoveryStatus(State.Cancelled, null, message), false, Optional.empty());
+    }
+
+    /** Adds the status of the standby. Its pause can have begun at any time, so all parts of it must be ended. */
+    private Step described(Step step) {
+        RecoveryStatus status = step.status();
+        if (status.state() != State.Restored) {
+            status = status.withPaused(List.of(Paused.values()));
+        }
+        if (step.isBlocked() && stage == Stage.Promoting && data.snapshot() != null) {
+            status = status.withMessage(status.message() + ". To serve the data that this standby has: "
+                    + commands().plugin("promote", "--as-is"));
+        } else if (keepsFailing() && status.state() == State.Restoring) {
+            status = status.withMessage("the last refresh has failed: "
+                    + ShortText.of(RecoveryRule.result(refreshes.lastFailure().orElseThrow()), 650) + ". Now: "
+                    + status.message());
+        }
+        return new Step(
+                status.withStandby(
+                        status.state().isOpen()
+                                ? data
+                                : refreshes.status(Stage.Promoted).withUnusable(data.unusable())),
+                step.isBlocked(),
+                step.create());
+    }
+
+    private ClusterCommands commands() {
+        return new ClusterCommands(
+                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+    }
+
+    /** A refresh serves no client, so only the end of the recovery can pass over newer data. */
+    @Override
+    public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
+        if (servesAsIs() || (stage == Stage.Following && !isCancelled())) {
+            return step;
+        }
+        Step checked = recovery.unlessVolumesAreNewer(step, volumes);
+        return checked.equals(step) ? step : described(checked);
+    }
+
+    /**
+     * Elasticsearch goes on with the copy of a deleted Restore, and the next one would wait for that. So a running refresh
+     * is deleted only if no restore follows, or if it needs a user and another snapshot is wanted.
+     */
+    @Override
+    public List<Restore> obsolete() {
+        if (servesAsIs()) {
+            return unlessDeleted(refreshes.restores().stream().filter(restore -> !RecoveryRule.hasSucceeded(restore)));
+        }
+        Stream<Restore> running = refreshes.running().stream()
+                .filter(refresh -> isCancelled()
+                        || (recovery.progress(refresh).isBlocked()
+                                && choice().filter(choice ->
+                                                !refresh.getSpec().snapshot().equals(choice.snapshot()))
+                                        .isPresent()));
+        boolean isPromoted = refreshes.others().stream().anyMatch(RecoveryRule::hasSucceeded);
+        return unlessDeleted(
+                Stream.of(isPromoted ? refreshes.all() : refreshes.superseded(), running, recovery.obsolete().stream())
+                        .flatMap(restores -> restores));
+    }
+
+    private static List<Restore> unlessDeleted(Stream<Restore> restores) {
+        return restores.filter(restore -> !restore.isMarkedForDeletion()).toList();
+    }
+
+    @Override
+    public Step waiting(String message, boolean isBlocked) {
+        return described(recovery.waiting(message, isBlocked));
+    }
+}

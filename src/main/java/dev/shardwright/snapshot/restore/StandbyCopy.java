@@ -1,0 +1,132 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.SnapshotReason;
+import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.ShortList;
+import dev.shardwright.base.workflow.FailedException;
+import dev.shardwright.snapshot.recovery.StandbyPause;
+import dev.shardwright.snapshot.restore.plan.RestoreMark;
+import dev.shardwright.snapshot.restore.plan.RestoreProgress;
+import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.preflight.StandbyCopyRule;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.snapshot.verification.PackedJson;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The steps in which a Restore of a standby differs from another attempt of a recovery. They follow the
+ * {@link StandbyCopyRule}, and each can be repeated.
+ */
+record StandbyCopy(RestoreRun at) {
+    private static final String WHY = "the standby follows a snapshot that does not have it in this form";
+
+    static Optional<StandbyCopy> of(RestoreRun at) {
+        return at.restore().belongsToStandby() ? Optional.of(new StandbyCopy(at)) : Optional.empty();
+    }
+
+    /**
+     * Only the cluster itself can show that it has served no client. New claims can be bound to old volumes, and
+     * Kubernetes can be set back to a time before the promotion.
+     */
+    void requireOwnData() {
+        if (!StandbyPause.isHeld(cluster()) && !rule().facts().hasNoUserData()) {
+            ClusterCommands commands =
+                    new ClusterCommands(at.restore().getMetadata().getNamespace(), clusterName());
+            throw new FailedException(
+                    SnapshotReason.IndexConflict,
+                    "this cluster has indices that may have writes of clients, so nothing was changed. To serve them, remove"
+                            + " spec.restoreFrom, and set readOnly: true in the repository. To lose them, run "
+                            + commands.deleteWithClaims() + ", and apply the cluster again");
+        }
+    }
+
+    /** Begins after the checks have passed, so a snapshot that cannot be restored leaves the data as it is. */
+    void prepareFor(SnapshotInfo snapshot) {
+        awaitEarlierCopy();
+        Map<String, Integer> shards =
+                cluster().require(api -> api.shardCounts(at.place().repository(), snapshot.name()));
+        holdPause();
+        mark(new RestoreMark(snapshot.name(), null, false, null, null, null, null));
+        new FailedAttempts(at).removeOtherFeatures(snapshot);
+        if (at.spec().includeGlobalState()) {
+            cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
+        }
+        StandbyCopyRule rule = rule();
+        rule.copies().forEach(new RestoredIndices(cluster())::unblock);
+        List<AliasAction> aliases = rule.aliasesInTheWay(snapshot);
+        if (!aliases.isEmpty()) {
+            cluster().require(api -> api.changeAliases(aliases));
+        }
+        rule.streamsInTheWay(snapshot, shards).forEach(stream -> cluster().deleteDataStream(stream.name(), WHY));
+        rule.indicesInTheWay(snapshot, shards).forEach(index -> cluster().deleteIndex(index, WHY));
+    }
+
+    /** Elasticsearch goes on after a Restore has failed or was deleted, and closes no index that it still copies. */
+    private void awaitEarlierCopy() {
+        List<String> names = rule().copies().stream().map(IndexDetails::name).toList();
+        while (!names.isEmpty()) {
+            Set<String> copying =
+                    new RestoreProgress(cluster().ask(api -> api.existingShardStates(names)), List.of()).copying();
+            if (copying.isEmpty()) {
+                return;
+            }
+            at.waitFor(new Obstacle(
+                    SnapshotReason.Checking, "an earlier restore still copies " + ShortList.of(copying, 3)));
+        }
+    }
+
+    /** A watch of a standby would call the same systems as that of the first site. */
+    void holdPause() {
+        if (at.restore().refreshesStandby()) {
+            cluster().require(api -> api.runWatches(false));
+        }
+        StandbyPause.hold(cluster());
+    }
+
+    void removeOthersThan(RestoreRecord record) {
+        List<IndexDetails> left = rule().leftOver(record.targets().keySet());
+        if (!left.isEmpty()) {
+            new RestoredIndices(cluster()).delete(left, WHY);
+        }
+    }
+
+    /** Tells the succession which backup the cluster has, if it is promoted without another restore. */
+    void markAsComplete(RestoreRecord record) {
+        mark(new RestoreMark(
+                record.place().snapshot(),
+                at.restore().getStatus().startedAt(),
+                true,
+                null,
+                true,
+                true,
+                record.leftOut().isEmpty() ? null : true));
+    }
+
+    /** All refreshes share one mark. */
+    private void mark(RestoreMark mark) {
+        new Marks(cluster())
+                .write("restore-" + Restore.recoveryPrefix(clusterName()) + "refresh", PackedJson.pack(mark));
+    }
+
+    private StandbyCopyRule rule() {
+        return new StandbyCopyRule(RestoreFactsReader.ofCluster(cluster()));
+    }
+
+    private String clusterName() {
+        return at.spec().clusterRef().name();
+    }
+
+    private TargetCluster cluster() {
+        return at.cluster();
+    }
+}
