@@ -18,7 +18,7 @@ final class MessageCommands {
             "\\bkubectl(?= (?:shardwright|get|describe|logs|annotate|label|patch|edit|delete|exec|replace) )");
     private static final Pattern OPTION = Pattern.compile(
             "-[nolcp]|-it|--|--filename=-|--(?:previous|overwrite|type|wait"
-                    + "|force|grace-period|before|to|replace|snapshot|repository|unverified|no-aliases|yes|index|watch|dry-run)(?:=.*)?");
+                    + "|force|grace-period|before|to|replace|snapshot|repository|unverified|no-aliases|as-is|yes|index|watch|dry-run)(?:=.*)?");
 
     /** Punctuation at the end of a word belongs to the sentence. An ellipsis shows that the message was shortened there. */
     private static final Pattern WORD =

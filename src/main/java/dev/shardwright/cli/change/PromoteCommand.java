@@ -139,7 +139,7 @@ public final class PromoteCommand extends ChangingCommand {
             return "It writes its backups to " + repository.id() + ".";
         }
         return repository.reason("Ready").equals(SnapshotReason.SecondWriter.name())
-                ? "It takes no backups yet: " + kubectl.inContext(repository, repository.message("Ready"))
+                ? "It takes no backups yet: " + kubectl.message(repository, "Ready")
                 : "It takes no backups until its repository works, and it is confirmed as the writer. For the command: "
                         + kubectl.advised("why", repository.id().toString());
     }
