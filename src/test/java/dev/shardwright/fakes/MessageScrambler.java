@@ -43,6 +43,7 @@ public final class MessageScrambler {
 
     private static JsonNode visit(JsonNode node, boolean isMessage) {
         if (node instanceof ObjectNode object) {
+            object.remove("remedies"); // They are made from the messages for each write, and never read.
             object.properties()
                     .forEach(field ->
                             field.setValue(visit(field.getValue(), isMessage || MESSAGES.contains(field.getKey()))));
