@@ -1774,8 +1774,7 @@ spec:
                             has failed. Each index can be of either snapshot.
                           type: string
                         unusable:
-                          description: "With unfinished: the first indices that lack\
-                            \ a primary shard."
+                          description: The first indices that lack a primary shard.
                           items:
                             type: string
                           type: array

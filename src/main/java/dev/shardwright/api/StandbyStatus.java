@@ -23,13 +23,20 @@ public record StandbyStatus(
                 "The snapshot of a later restore that runs or has failed. Each index can be of either snapshot.")
         String unfinished,
 
-        @JsonPropertyDescription("With unfinished: the first indices that lack a primary shard.")
+        @JsonPropertyDescription("The first indices that lack a primary shard.")
         List<String> unusable) {
     /** Annotation with the cluster UUID: promotes a standby with the data that it has, without reading the repository. */
     public static final String PROMOTE_AS_IS = "shardwright.dev/promote-as-is";
 
     public StandbyStatus {
         unusable = Copies.of(unusable);
+    }
+
+    /** What a cluster can lack if the restore of this snapshot is its last one, as a sentence without the full stop. */
+    public static String describeUnfinished(String snapshot) {
+        return "The restore of snapshot " + snapshot
+                + " has not ended, so each index can be of either snapshot, or be missing. So can users, index blocks,"
+                + " aliases of data streams, legacy templates and enrich pipelines";
     }
 
     public StandbyStatus withUnusable(List<String> indices) {

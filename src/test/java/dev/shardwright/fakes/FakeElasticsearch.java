@@ -589,6 +589,14 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     }
 
     @Override
+    public Reply<Outcome<Done>> putFailingPipeline(String name, String message) {
+        change("replaces pipeline " + name);
+        pipelines.put(name, TextNode.valueOf(message));
+        unloadedPipelines.remove(name);
+        return accepted(new Done());
+    }
+
+    @Override
     public Reply<Outcome<Done>> startEmptyShard(String name, int shard, String node) {
         if (indices.containsKey(name) && indices.get(name).shards.get(shard) == FakeIndex.Shard.STARTED) {
             return refused(400, "illegal_argument_exception", "primary is already assigned");

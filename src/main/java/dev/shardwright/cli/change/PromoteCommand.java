@@ -38,13 +38,16 @@ public final class PromoteCommand extends ChangingCommand {
     @Override
     void request(StoredResource before) {
         StandbyStatus standby = standby(before)
-                .filter(found ->
-                        !before.text("/spec/restoreFrom/repositoryRef/name").isEmpty())
                 .orElseThrow(
                         () -> new CommandFailure(before.id() + " is no standby. Only a cluster that was created with"
                                 + " spec.restoreFrom.follow can be promoted. See: "
                                 + kubectl.advised("status", before.id().name())));
         if (standby.stage() != Stage.Promoted) {
+            if (!asIs && !hasRepository(before)) {
+                throw new CommandFailure("nothing was changed, because spec.restoreFrom of " + before.id()
+                        + " was removed. Put it back, or serve the data that the standby has: "
+                        + kubectl.advised("promote", before.id().name(), "--as-is"));
+            }
             requireUnpaused(before, "promote");
             if (before.hibernates()) {
                 throw new CommandFailure(before.id() + " is stopped. First run: "
@@ -64,7 +67,8 @@ public final class PromoteCommand extends ChangingCommand {
                             "json")
                     .json();
         }
-        if (isDryRun || before.json().at("/spec/restoreFrom").has("follow")) {
+        if ((isDryRun && hasRepository(before))
+                || before.json().at("/spec/restoreFrom").has("follow")) {
             set(before, List.of("restoreFrom", "follow"), NullNode.getInstance());
         }
     }
@@ -80,8 +84,10 @@ public final class PromoteCommand extends ChangingCommand {
 
     private String ownData(StoredResource cluster, StandbyStatus standby) {
         if (standby.snapshot() == null) {
-            throw new CommandFailure(cluster.id() + " has not restored a backup yet, so it has no data to serve. See: "
-                    + kubectl.advised("why", cluster.id().name()));
+            throw new CommandFailure("the status of " + cluster.id()
+                    + " records no complete refresh, so it may have no data to serve. If it has lost its status, and you"
+                    + " want its indices as they are, remove spec.restoreFrom, and set readOnly: true in the repository."
+                    + " See: " + kubectl.advised("why", cluster.id().name()));
         }
         return "It will serve " + StandbyData.text(standby)
                 + ".\nIt will lack all later writes, also those in newer backups.";
@@ -113,6 +119,9 @@ public final class PromoteCommand extends ChangingCommand {
         waitFor(before.id(), PromoteCommand::serves, Optional.of(before));
         StoredResource after = kubectl.read(before.id());
         computer.print(before.id() + " serves clients: " + Printable.message(after.text("/status/recovery/message")));
+        if (!hasRepository(before)) {
+            return;
+        }
         ResourceName repository = repository(before);
         if (!kubectl.read(repository).json().at("/spec/readOnly").asBoolean() && !asIs) {
             waitFor(repository, now -> now.isTrue("Ready") || now.isFalse("Ready"), Optional.empty());
@@ -142,6 +151,10 @@ public final class PromoteCommand extends ChangingCommand {
                 ? "It takes no backups yet: " + kubectl.message(repository, "Ready")
                 : "It takes no backups until its repository works, and it is confirmed as the writer. For the command: "
                         + kubectl.advised("why", repository.id().toString());
+    }
+
+    private static boolean hasRepository(StoredResource cluster) {
+        return !cluster.text("/spec/restoreFrom/repositoryRef/name").isEmpty();
     }
 
     private static ResourceName repository(StoredResource cluster) {

@@ -1,9 +1,9 @@
 package dev.shardwright.cli.command;
 
-import dev.shardwright.cli.change.PromoteCommand;
 import dev.shardwright.cli.backup.BackupCommand;
 import dev.shardwright.cli.backup.SnapshotsCommand;
 import dev.shardwright.cli.change.PauseCommand;
+import dev.shardwright.cli.change.PromoteCommand;
 import dev.shardwright.cli.change.ReplaceVolumeCommand;
 import dev.shardwright.cli.change.RestartCommand;
 import dev.shardwright.cli.change.ResumeCommand;

@@ -10,13 +10,12 @@ public final class StandbyData {
 
     public static String text(StandbyStatus standby) {
         if (standby.snapshot() == null) {
-            return "none yet: no backup has been restored completely";
+            return "no complete refresh is recorded";
         }
         return snapshot(standby.snapshot(), standby.startedAt())
                 + (standby.unfinished() == null
                         ? ""
-                        : ". The restore of snapshot " + Printable.message(standby.unfinished())
-                                + " has not ended, so each index can be of either snapshot, or be missing")
+                        : ". " + StandbyStatus.describeUnfinished(Printable.message(standby.unfinished())))
                 + (standby.unusable().isEmpty()
                         ? ""
                         : ". These lack a shard: " + Printable.message(String.join(", ", standby.unusable())));

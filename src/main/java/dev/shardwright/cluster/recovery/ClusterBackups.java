@@ -81,11 +81,15 @@ public record ClusterBackups(
                                 .withRecovery(Optional.of(step.status()))
                                 .progress(cluster)))
                 : Optional.empty();
+        List<String> advice = new ArrayList<>(RecoveryAdvice.of(step.status(), Map.of(), recoveries.apply(cluster)));
+        if (step.status().standby() == null) {
+            RecoveryAdvice.aboutFollow(cluster).ifPresent(advice::add);
+        }
         return new StatusAdditions(
                 Optional.of(step.status()),
                 Optional.empty(),
                 problem,
-                RecoveryAdvice.of(step.status(), Map.of(), recoveries.apply(cluster)),
+                List.copyOf(advice),
                 Optional.empty(),
                 repositories);
     }

@@ -9,7 +9,10 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the {@link RecoveryPause} of a standby outlast restarts, and marks the cluster as one whose data a refresh may replace.
@@ -18,6 +21,9 @@ import java.util.TreeMap;
  */
 public final class StandbyPause {
     private static final String MARK = "cluster.metadata.shardwright.standby";
+
+    /** The mark is this word, and then the features of the last restore. Nothing else shows them after a restart. */
+    private static final String HAS = "restores";
 
     /** The prefix for the values that the snapshot has. */
     private static final String SAVED = "cluster.metadata.shardwright.saved.";
@@ -34,18 +40,29 @@ public final class StandbyPause {
         return stored.temporary().containsKey(MARK) || stored.persistent().containsKey(MARK);
     }
 
-    /** Follows {@link RecoveryPause#begin}, which shows the settings that this version has. It can be repeated. */
-    public static void hold(TargetCluster cluster) {
+    /** The features that the last restore has requested. */
+    public static Set<String> features(TargetCluster cluster) {
         StoredSettings stored = cluster.require(DataApi::storedSettings);
-        if (!stored.temporary().containsKey(MARK)) {
-            cluster.require(api -> api.putTransientSettings(Map.of(MARK, Optional.of("true"))));
+        return Stream.of(stored.temporary(), stored.persistent())
+                .flatMap(settings -> Stream.ofNullable(settings.get(MARK)))
+                .flatMap(mark -> Stream.of(mark.asText().split(" ", -1)).skip(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** Follows {@link RecoveryPause#begin}, which shows the settings that this version has. It can be repeated. */
+    public static void hold(TargetCluster cluster, List<String> features) {
+        TextNode mark = new TextNode(
+                Stream.concat(Stream.of(HAS), features.stream().sorted()).collect(Collectors.joining(" ")));
+        StoredSettings stored = cluster.require(DataApi::storedSettings);
+        if (!mark.equals(stored.temporary().get(MARK))) {
+            cluster.require(api -> api.putTransientSettings(Map.of(MARK, Optional.of(mark.asText()))));
         }
-        if (stored.persistent().containsKey(MARK)) {
+        if (mark.equals(stored.persistent().get(MARK))) {
             return;
         }
-        Map<String, JsonNode> settings = new TreeMap<>(Map.of(MARK, new TextNode("true")));
+        Map<String, JsonNode> settings = new TreeMap<>(Map.of(MARK, mark));
         for (String key : HELD) {
-            if (stored.temporary().containsKey(key)) {
+            if (stored.temporary().containsKey(key) && !stored.persistent().containsKey(MARK)) {
                 settings.put(key, new TextNode(RecoveryPause.value(key).orElseThrow()));
                 settings.put(SAVED + key, stored.persistent().getOrDefault(key, NullNode.getInstance()));
             }

@@ -192,7 +192,8 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                                 ? memory.others.read(run.resource(), from, references, cluster)
                                 : OtherRepositories.NONE,
                         WantedSnapshot.forRecovery(from),
-                        cluster.ask(api -> api.identity()))
+                        cluster.ask(api -> api.identity()),
+                        recovery.isStandby())
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(recovery.failedAttempts())
                 .observedGeneration(run.resource().getMetadata().getGeneration())

@@ -36,17 +36,27 @@ record FailedAttempts(RestoreRun at) {
      * Resets features that an earlier attempt has restored and the next one will not replace. An attempt restores them
      * before it writes its mark, so only their shards show that they come from a snapshot.
      */
-    void removeOtherFeatures(SnapshotInfo next) {
-        List<String> replaced = Features.systemIndices(at.spec(), next);
+    private void removeOtherFeatures(SnapshotInfo next) {
         RestoredState state = new RestoredState(at.cluster(), at.restore(), RestoreRecord.withoutIndices(at.place()));
-        List<String> others = at.cluster().require(DataApi::listIndices).readable().stream()
-                .filter(index -> index.system().orElse(false) && !replaced.contains(index.name()))
-                .map(IndexDetails::name)
+        List<String> others = systemIndicesNotIn(next).stream()
                 .filter(index -> state.comeFrom(List.of(index), any -> true))
                 .toList();
         if (!others.isEmpty()) {
             resetFeatures(others);
         }
+    }
+
+    /** Resets all features before a restore of this snapshot. */
+    void resetFeaturesFor(SnapshotInfo next) {
+        resetFeatures(systemIndicesNotIn(next));
+    }
+
+    private List<String> systemIndicesNotIn(SnapshotInfo next) {
+        List<String> replaced = Features.systemIndices(at.spec(), next);
+        return at.cluster().require(DataApi::listIndices).readable().stream()
+                .filter(index -> index.system().orElse(false) && !replaced.contains(index.name()))
+                .map(IndexDetails::name)
+                .toList();
     }
 
     private void resetFeatures(List<String> unwanted) {

@@ -37,6 +37,9 @@ import java.util.stream.Collectors;
 final class RecoveredFeatures {
     static final String BUILT_TOO_EARLY = "the nodes may have built its pipelines before its indices were back";
 
+    private static final String BEING_RESTORED =
+            "a refresh of this standby has not restored this pipeline: put it again";
+
     private final RestoreRun at;
     private final SnapshotInfo snapshot;
     private final RestoreRecord nothing;
@@ -81,7 +84,8 @@ final class RecoveredFeatures {
 
     /**
      * A node builds a pipeline again only if its definition changes. So those that an earlier attempt has restored must go
-     * before the global state brings them back. Returns whether none is left.
+     * before the global state brings them back. Returns whether none is left. One that an index of a standby
+     * uses cannot be deleted, and gets another definition.
      */
     private boolean removeEnrichingPipelines() {
         Optional<Map<String, JsonNode>> all = cluster().attempt(DataApi::pipelines);
@@ -92,6 +96,9 @@ final class RecoveredFeatures {
                             "pipeline " + name,
                             "the recovery restores it with its enrich index",
                             api.deletePipeline(name)))
+                    .or(() -> at.restore().belongsToStandby()
+                            ? cluster().attempt(api -> api.putFailingPipeline(name, BEING_RESTORED))
+                            : Optional.empty())
                     .isPresent();
         }
         return areGone;

@@ -41,9 +41,15 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     @Override
     public void resume(RestoreRun at) {
         if (!RestoreMark.showsSuccess(at.restore(), new Marks(at.cluster()).all())
-                && at.references().isAwaited(at.restore())) {
+                && at.references().isAwaited(at.restore())
+                && StandbyCopy.of(at).map(StandbyCopy::hasOnlyOwnData).orElse(true)) {
             RecoveryPause.begin(at.cluster(), at.isCopy());
         }
+    }
+
+    @Override
+    public void requireOwnData(RestoreRun at) {
+        StandbyCopy.of(at).ifPresent(StandbyCopy::requireOwnData);
     }
 
     @Override

@@ -80,6 +80,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         SnapshotNotes notes = found.orElse(SnapshotNotes.NONE);
         awaitMounts(notes, first.result().record());
         RestoreRun.Checked checked = check(notes, restored);
+        standby.filter(copy -> checked.hasPassed()).ifPresent(copy -> copy.removeBlocksAndAliases(snapshot.get()));
         RestoreRecord record = checked.result().record();
         return checked.with(coverage -> coverage.tuning(tuning.with(RecoveryPause.ONLY_PRIMARIES))
                 .system(restored.features().values().stream()
@@ -175,7 +176,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
     /**
      * Restores the global state and the features, and returns the cluster settings that were overridden. The global
      * state replaces all {@link Marks}, so those about damaged snapshots are written again: only they are newer than
-     * the snapshot.
+     * the snapshot. Those of a standby can come from an earlier snapshot, so they replace none.
      */
     private List<String> restoreState(RecoveredFeatures features, Map<String, String> marks, ClusterTuning tuning) {
         if (!at.spec().includeGlobalState()) {
@@ -191,8 +192,10 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         if (isIsolated || (at.isCopy() && !at.references().includesSecurity(at.restore()))) {
             overridden.addAll(new ClusterSettingOverrides(cluster()).removeAddresses());
         }
+        Set<String> newer =
+                at.restore().belongsToStandby() ? new Marks(cluster()).all().keySet() : Set.of();
         marks.keySet().stream()
-                .filter(name -> name.startsWith(DoubtMarks.PREFIX))
+                .filter(name -> name.startsWith(DoubtMarks.PREFIX) && !newer.contains(name))
                 .forEach(name -> new Marks(cluster()).write(name, marks.get(name)));
         return overridden;
     }

@@ -38,6 +38,9 @@ sealed interface RestorePolicy permits KeepPolicy, ReplacePolicy, TestCopyPolicy
     /** Runs when the workflow continues after a wait or a restart, until the documents are counted. */
     default void resume(RestoreRun at) {}
 
+    /** Fails if the cluster shows that the recorded steps could change data of clients. A status can be outdated. */
+    default void requireOwnData(RestoreRun at) {}
+
     /** The request that starts the restore. */
     default NewRestore request(Restore restore, RestoreRecord record) {
         return NewRestore.of(restore.getSpec(), record.names());

@@ -78,6 +78,9 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreRecord record = recorded;
         run.annotate(Origin.annotation(run.resource()));
         try {
+            if (isBefore(Step.PuttingBack)) {
+                at(record).policy().requireOwnData(at(record));
+            }
             if (isBefore(Step.Restoring)) {
                 record = start(record);
             }

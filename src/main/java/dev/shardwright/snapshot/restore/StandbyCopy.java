@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.ClusterCommands;
@@ -16,6 +17,7 @@ import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.preflight.StandbyCopyRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.verification.PackedJson;
 import java.util.List;
@@ -38,8 +40,12 @@ record StandbyCopy(RestoreRun at) {
      * Only the cluster itself can show that it has served no client. New claims can be bound to old volumes, and
      * Kubernetes can be set back to a time before the promotion.
      */
+    boolean hasOnlyOwnData() {
+        return StandbyPause.isHeld(cluster()) || rule().facts().hasNoUserData();
+    }
+
     void requireOwnData() {
-        if (!StandbyPause.isHeld(cluster()) && !rule().facts().hasNoUserData()) {
+        if (!hasOnlyOwnData()) {
             ClusterCommands commands =
                     new ClusterCommands(at.restore().getMetadata().getNamespace(), clusterName());
             throw new FailedException(
@@ -55,20 +61,33 @@ record StandbyCopy(RestoreRun at) {
         awaitEarlierCopy();
         Map<String, Integer> shards =
                 cluster().require(api -> api.shardCounts(at.place().repository(), snapshot.name()));
+        if (rule().needsResetOfFeatures(StandbyPause.features(cluster()), Features.of(at.spec()), snapshot)) {
+            new FailedAttempts(at).resetFeaturesFor(snapshot);
+        }
         holdPause();
         mark(new RestoreMark(snapshot.name(), null, false, null, null, null, null));
-        new FailedAttempts(at).removeOtherFeatures(snapshot);
+        StandbyCopyRule rule = rule();
+        List<DataStreamInfo> streams = rule.streamsInTheWay(snapshot, shards);
+        List<String> indices = rule.indicesInTheWay(snapshot, shards);
+        rule.copies().stream()
+                .filter(index -> indices.contains(index.name())
+                        || streams.stream().anyMatch(stream -> stream.all().contains(index.name())))
+                .forEach(new RestoredIndices(cluster())::unblock);
+        streams.forEach(stream -> cluster().deleteDataStream(stream.name(), WHY));
+        indices.forEach(index -> cluster().deleteIndex(index, WHY));
         if (at.spec().includeGlobalState()) {
             cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
         }
+    }
+
+    /** Only the request for the indices brings blocks and aliases back, so this is the last step before it. */
+    void removeBlocksAndAliases(SnapshotInfo snapshot) {
         StandbyCopyRule rule = rule();
         rule.copies().forEach(new RestoredIndices(cluster())::unblock);
         List<AliasAction> aliases = rule.aliasesInTheWay(snapshot);
         if (!aliases.isEmpty()) {
             cluster().require(api -> api.changeAliases(aliases));
         }
-        rule.streamsInTheWay(snapshot, shards).forEach(stream -> cluster().deleteDataStream(stream.name(), WHY));
-        rule.indicesInTheWay(snapshot, shards).forEach(index -> cluster().deleteIndex(index, WHY));
     }
 
     /** Elasticsearch goes on after a Restore has failed or was deleted, and closes no index that it still copies. */
@@ -90,12 +109,13 @@ record StandbyCopy(RestoreRun at) {
         if (at.restore().refreshesStandby()) {
             cluster().require(api -> api.runWatches(false));
         }
-        StandbyPause.hold(cluster());
+        StandbyPause.hold(cluster(), Features.of(at.spec()));
     }
 
     void removeOthersThan(RestoreRecord record) {
         List<IndexDetails> left = rule().leftOver(record.targets().keySet());
         if (!left.isEmpty()) {
+            requireOwnData();
             new RestoredIndices(cluster()).delete(left, WHY);
         }
     }

@@ -96,6 +96,24 @@ class PromoteCommandTest {
     }
 
     @Test
+    void standbyWithoutRestoreFromServesOnlyItsOwnData() {
+        user.withStatus(
+                "ElasticCluster",
+                "es",
+                CLUSTER_SPEC,
+                "clusterUUID: uuid\nrecovery: {state: Waiting, standby: {stage: Following, snapshot: old}}\n"
+                        + conditions("Ready False Recovering it waits"));
+
+        assertThat(user.run("promote", "es").output()).contains("was removed", "promote es --as-is");
+
+        user.operatorWrites("esc/es", PROMOTED);
+        Kubectl asIs = user.run("promote", "es", "--as-is");
+
+        assertThat(asIs.exitCode()).as(asIs.output()).isZero();
+        assertThat(asIs.output()).contains("serves clients");
+    }
+
+    @Test
     void otherClusterIsRefused() {
         user.withStatus("ElasticCluster", "es", CLUSTER_SPEC, conditions("Ready True AllNodesReady all nodes"));
 

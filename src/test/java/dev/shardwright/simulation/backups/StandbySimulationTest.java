@@ -3,22 +3,34 @@ package dev.shardwright.simulation.backups;
 import static dev.shardwright.simulation.backups.TwoSites.BACKUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryStatus.State;
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.StandbyStatus.Stage;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.Timestamps;
+import dev.shardwright.cluster.recovery.plan.RecoveryRule;
+import dev.shardwright.cluster.recovery.plan.StandbyRule;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
+import dev.shardwright.snapshot.SnapshotMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -183,16 +195,226 @@ class StandbySimulationTest {
         sites.awaitData(2);
     }
 
-    @Test
-    void revertThatRemovesRestoreFromDoesNotPromote() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void revertThatRemovesRestoreFromDoesNotPromote(boolean isReadOnly) {
         TwoSites sites = following(1);
 
         sites.removeRestoreFrom();
+        sites.namespace.repositories.forEach(repository -> repository.edit(spec -> spec.put("readOnly", isReadOnly)));
         sites.pass(Duration.ofMinutes(2));
-        sites.edit(FOLLOW);
 
+        assertThat(sites.reason("Stalled", "True")).isEqualTo("RefreshBlocked");
+        assertThat(sites.message()).contains("follow: true", "promote es --as-is");
+        sites.namespace.repositories.forEach(repository -> repository.edit(spec -> spec.put("readOnly", false)));
+        sites.edit(FOLLOW);
         sites.publish(2);
         sites.awaitData(2);
+    }
+
+    @Test
+    void standbyWithoutRestoreFromCanServeWhatItHas() {
+        TwoSites sites = following(1);
+        sites.removeRestoreFrom();
+        sites.pass(Duration.ofMinutes(1));
+
+        sites.mayServe = true;
+        promoteAsIs(sites, sites.world.resource().live().getStatus().clusterUUID());
+        sites.awaitServing();
+
+        sites.assertEquals(SECOND);
+    }
+
+    @Test
+    void followThatIsAddedDuringARecoveryIsSaidToHaveNoEffect() {
+        TwoSites sites = new TwoSites("", 0);
+        sites.duringCopy = Optional.of(() -> sites.copies = false);
+        sites.start(1).await("the copy", () -> !sites.copies);
+
+        sites.edit(FOLLOW);
+        sites.pass(Duration.ofMinutes(1));
+
+        assertThat(sites.reason("Ready", "False")).isEqualTo("Recovering");
+        assertThat(sites.world.resource().says(".*follow has no effect.*")).isTrue();
+        sites.mayServe = true;
+        sites.copies = true;
+        sites.awaitServing();
+        sites.assertEquals(SECOND);
+    }
+
+    /** Kubernetes is set back to the time of a refresh, and the nodes are those of the promoted cluster. */
+    @Test
+    void resumedRefreshDeletesNoIndexOfClients() {
+        TwoSites sites = following(1);
+        sites.publish(2);
+        sites.duringCopy = Optional.of(() -> sites.copies = false);
+        sites.await("the copy", () -> sites.namespace.attempts.stream()
+                .anyMatch(attempt -> attempt.resource.runs()
+                        && attempt.resource.getStatus().step() == RestoreStatus.Step.Restoring
+                        && attempt.resource.getSpec().snapshot().equals(BACKUPS.get(2).name)));
+
+        sites.data.transientSettings.clear();
+        sites.data.persistentSettings.clear();
+        FakeIndex own = sites.data.add(new FakeIndex("of-clients", "own", 1, Map.of()));
+        sites.copies = true;
+        sites.await("the stop", () -> sites.reason("Stalled", "True").equals("RefreshBlocked"));
+
+        assertThat(sites.data.indices).containsValue(own);
+        assertThat(sites.message()).contains("may have writes of clients");
+        assertThat(sites.data.transientSettings).isEmpty();
+    }
+
+    @Test
+    void lostShardIsNamedAndRestoredAgain() {
+        TwoSites sites = following(1);
+        Instant now = sites.world.clock().instant();
+
+        assertThat(next(sites, List.of("orders"), now).status().standby().unusable())
+                .containsExactly("orders");
+        assertThat(next(sites, List.of("orders"), now).create()).isEmpty();
+        assertThat(next(sites, List.of("orders"), now.plusSeconds(120)).create())
+                .isPresent();
+        assertThat(next(sites, List.of(), now.plusSeconds(120)).create()).isEmpty();
+    }
+
+    private static RecoveryRule.Step next(TwoSites sites, List<String> withoutPrimary, Instant now) {
+        ElasticCluster cluster = sites.world.resource().live();
+        RecoveryRule rule = new RecoveryRule(
+                cluster,
+                Optional.of(cluster.getStatus().clusterUUID()),
+                sites.namespace.repositories.stream().map(one -> one.resource).toList(),
+                sites.namespace.attempts.stream().map(one -> one.resource).toList());
+        return StandbyRule.orElse(rule, List.of(), withoutPrimary, now).next();
+    }
+
+    @Test
+    void recordOfDamageIsThatOfTheLastBackup() {
+        TwoSites sites = new TwoSites(FOLLOW, 0);
+        sites.publish(1, backup -> backup.marks.put("doubt-other", "earlier"));
+        sites.start(-1).awaitData(1);
+        sites.data.marks.put("doubt-own", "found here");
+
+        sites.publish(2, backup -> backup.marks.put("doubt-other", "later"));
+        sites.awaitData(2);
+
+        assertThat(sites.data.marks).containsEntry("doubt-other", "later").containsEntry("doubt-own", "found here");
+    }
+
+    @Test
+    void featureThatIsNoLongerRestoredGoesAlsoAfterARestart() {
+        TwoSites sites = following(1);
+        sites.data.transientSettings.clear();
+        sites.data.indices.values().forEach(index -> index.remembered = false);
+
+        sites.mayServe = true;
+        sites.edit("includeSecurity: false");
+        sites.awaitServing();
+
+        assertThat(sites.data.indices).containsKey(".kibana-7").doesNotContainKey(".security-7");
+    }
+
+    @Test
+    void newRunOfAnEnrichPolicyResetsNothingAndLeavesNothingOut() {
+        TwoSites sites = new TwoSites(FOLLOW, 0);
+        sites.publish(1, backup -> addEnrichment(backup, ".enrich-users-1"));
+        sites.start(-1).awaitData(1);
+
+        sites.publish(2, backup -> addEnrichment(backup, ".enrich-users-2"));
+        sites.awaitData(2);
+
+        assertThat(sites.data.changes).doesNotContain("resets the features");
+        assertThat(sites.data.indices).containsKey(".enrich-users-2").doesNotContainKey(".enrich-users-1");
+        assertThat(sites.data.pipelines).isEqualTo(sites.data.snapshots.get(BACKUPS.get(2).name).pipelines);
+        assertThat(sites.data.unloadedPipelines).isEmpty();
+        assertThat(sites.namespace.attempts.getLast().resource.getStatus().leftOut())
+                .isEmpty();
+    }
+
+    private static void addEnrichment(FakeSnapshot backup, String index) {
+        addSystemIndex(backup, index, "enrich").aliases.put(".enrich-users", false);
+        backup.pipelines.put(
+                "add-user", Serialization.unmarshal("processors: [{enrich: {policy_name: users}}]", JsonNode.class));
+        backup.indices.get("orders").settings.put("index.default_pipeline", "add-user");
+    }
+
+    private static FakeIndex addSystemIndex(FakeSnapshot backup, String name, String feature) {
+        FakeIndex index = new FakeIndex(name, "id-of-" + name, 1, Map.of());
+        index.system = true;
+        index.feature = feature;
+        backup.indices.put(name, index);
+        return index;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void systemDataStreamIsRemovedUnlessTheServerReplacesIt(boolean replacesIt) {
+        String member = ".ds-.fleet-actions-results-2026.01.01-000001";
+        TwoSites sites = new TwoSites(FOLLOW, 0);
+        Consumer<FakeSnapshot> withFleet = backup -> {
+            addSystemIndex(backup, member, "fleet");
+            backup.streams.add(new DataStreamInfo(".fleet-actions-results", List.of(member), List.of(), true, true));
+            backup.listsSystemStreams = replacesIt;
+        };
+        sites.publish(1, withFleet);
+        sites.start(-1).awaitData(1);
+
+        sites.publish(2, withFleet);
+        sites.awaitData(2);
+
+        assertThat(sites.data.changes.contains("resets the features")).isEqualTo(!replacesIt);
+    }
+
+    @Test
+    void blocksStayUntilTheFeaturesAreBack() {
+        TwoSites sites = following(1);
+        sites.copies = false;
+
+        sites.publish(
+                2,
+                backup -> backup.indices.put("customers", BACKUPS.get(1).indices.get("customers")));
+        sites.pass(Duration.ofMinutes(1));
+
+        assertThat(sites.message()).contains("restoring the features");
+        assertThat(sites.data.indices.get("customers").settings).containsKey("index.blocks.read_only");
+        assertThat(sites.data.indices.get("orders").aliases).containsKey("articles");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAVolumeOfAnEarlierClusterStopsThePromotion(boolean isOwn) {
+        TwoSites sites = following(1);
+        Instant created = BACKUPS.get(1).start.plusSeconds(10);
+        ElasticCluster cluster = sites.world.resource().live();
+        PersistentVolume volume = Serialization.unmarshal(
+                """
+                metadata: {name: pvc-old}
+                spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: %s, name: data-es-all-1}}
+                status: {phase: Released, lastPhaseTransitionTime: '%s'}
+                """.formatted(cluster.getMetadata().getNamespace(), created.plusSeconds(isOwn ? 5 : -5)),
+                PersistentVolume.class);
+        sites.namespace.volumes = () -> List.of(volume);
+        sites.world.resource().createdAt = Timestamps.text(created);
+
+        sites.promote();
+        sites.pass(Duration.ofMinutes(2));
+
+        assertThat(sites.recovery().orElseThrow().state()).isEqualTo(isOwn ? State.Restored : State.Waiting);
+        assertThat(sites.message().contains("pvc-old")).isEqualTo(!isOwn);
+    }
+
+    @Test
+    void singleSnapshotOfSomeIndicesStopsOnlyThePromotion() {
+        TwoSites sites = following(0);
+
+        sites.publish(1);
+        sites.publish(2, part -> {
+            part.globalState = false;
+            part.metadata.put(SnapshotMetadata.SELECTION, SnapshotMetadata.selection(List.of("orders")));
+        });
+        sites.awaitData(1).edit("");
+
+        sites.await("the stop", () -> sites.reason("Stalled", "True").equals("RecoveryBlocked"));
+        assertThat(sites.message()).contains(BACKUPS.get(2).name);
     }
 
     @ParameterizedTest
@@ -327,7 +549,9 @@ class StandbySimulationTest {
         StandbyStatus standby = sites.standby().orElseThrow();
         assertThat(standby.snapshot()).isEqualTo(BACKUPS.get(1).name);
         assertThat(standby.unfinished()).isEqualTo(BACKUPS.get(2).name);
-        assertThat(sites.message()).contains("has not ended");
+        assertThat(sites.message()).contains("has not ended", "aliases of data streams", "POST /_ilm/start");
+        assertThat(sites.data.runsPolicies).isFalse();
+        assertThat(sites.data.runsWatches).isTrue();
         assertThat(sites.data.transientSettings).isEmpty();
     }
 

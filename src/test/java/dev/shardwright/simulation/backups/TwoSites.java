@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A first site with three backups, and a new cluster in another place that sees them one after the other. */
 final class TwoSites {
@@ -135,6 +136,20 @@ final class TwoSites {
 
     void publish(int backup) {
         data.snapshots.put(BACKUPS.get(backup).name, BACKUPS.get(backup));
+    }
+
+    /** Publishes a changed copy of a backup. */
+    void publish(int backup, Consumer<FakeSnapshot> change) {
+        FakeSnapshot original = BACKUPS.get(backup);
+        FakeSnapshot copy =
+                new FakeSnapshot(original.name, new TreeMap<>(original.metadata), original.start, original.end);
+        original.indices.forEach((name, index) -> copy.indices.put(name, index.copy(name, index.uuid)));
+        copy.streams.addAll(original.streams);
+        copy.globalState = original.globalState;
+        copy.persistentSettings.putAll(original.persistentSettings);
+        copy.marks.putAll(original.marks);
+        change.accept(copy);
+        data.snapshots.put(copy.name, copy);
     }
 
     void edit(String fields) {

@@ -18,6 +18,9 @@ public final class SimResource {
     public static final String NAMESPACE = "ns";
     public static final String NAME = "es";
 
+    /** The creation time of later versions; null if no story needs it. */
+    public String createdAt;
+
     private Map<String, String> annotations = Map.of();
     private final boolean hasTrials;
     private int copies;
@@ -120,6 +123,7 @@ public final class SimResource {
                 .withUid("uid-of-the-resource" + "-again".repeat(copies))
                 .withAnnotations(annotations)
                 .withGeneration(generation)
+                .withCreationTimestamp(createdAt)
                 .build());
         cluster.setSpec(hasTrials ? spec : Fixtures.withoutTrials(spec));
         cluster.setStatus(status);

@@ -32,11 +32,11 @@ public record RecoveryState(
     /** @param status absent if the cluster has formed without spec.restoreFrom and without a writable repository */
     public static RecoveryState of(
             Optional<RestoreFrom> declared, Optional<RecoveryStatus> status, boolean isOpen, boolean lacksNodes) {
-        boolean isPromoted = isOpen
-                && status.filter(found -> found.isIn(StandbyStatus.Stage.Promoting))
-                        .isPresent();
+        // The field does not count after the start of a promotion, or in a recovery that has begun without it.
+        boolean follows = status.filter(found -> found.isIn(StandbyStatus.Stage.Following))
+                .isPresent();
         return new RecoveryState(
-                status.flatMap(found -> declared).map(from -> isPromoted ? from.withoutFollow() : from),
+                status.flatMap(found -> declared).map(from -> follows ? from : from.withoutFollow()),
                 isOpen,
                 !isOpen && status.map(RecoveryStatus::state).equals(Optional.of(RecoveryStatus.State.Restored)),
                 declared,

@@ -1,6 +1,8 @@
 package dev.shardwright.base.elasticsearch.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -57,6 +59,13 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi, SwapApi {
     /** Deletes an ingest pipeline, if it exists. */
     default Reply<Outcome<Done>> deletePipeline(String name) {
         return contentApi().deleteObject(ContentKind.Pipeline, name);
+    }
+
+    /** Replaces an ingest pipeline by one that refuses each document with this message. */
+    default Reply<Outcome<Done>> putFailingPipeline(String name, String message) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putArray("processors").addObject().putObject("fail").put("message", message);
+        return contentApi().putObject(ContentKind.Pipeline, name, body, false);
     }
 
     /** A client that keeps its connections open between requests. */

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.rules;
 
+import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.cluster.Awareness;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
@@ -9,6 +10,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy.State;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.context.DataTiers;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
@@ -30,12 +32,21 @@ final class HealthRule {
     private HealthRule() {}
 
     static Optional<String> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
-        if (DamageRule.isRepairedByRestart(node, s)) {
+        if (DamageRule.isRepairedByRestart(node, s) || isRedStandby(s)) {
             return ReplicaReturnRule.obstacle(node, s.nodes(), s.details()).or(() -> recovering(s));
         }
         return s.once(PRIMARIES)
                 .or(() -> ReplicaReturnRule.obstacle(node, s.nodes(), s.details()))
                 .or(() -> s.once(REPLICAS));
+    }
+
+    /** Only a restore repairs a standby, and that waits for the restarts. It serves no client. */
+    private static boolean isRedStandby(PlanContext s) {
+        return AwaitedData.recorded(s.cluster())
+                        .filter(recovery ->
+                                recovery.state() == RecoveryStatus.State.Waiting && recovery.standby() != null)
+                        .isPresent()
+                && !s.shards().lostPrimaries().isEmpty();
     }
 
     private static Optional<String> missingPrimaries(PlanContext s) {

@@ -47,13 +47,13 @@ public final class RecoveryAdvice {
         return advice;
     }
 
-    /** For a cluster that has served clients. */
+    /** For a cluster that is no standby. */
     public static Optional<String> aboutFollow(ElasticCluster cluster) {
         return Optional.ofNullable(cluster.getSpec().restoreFrom())
                 .filter(RestoreFrom::follows)
                 .map(from ->
-                        "spec.restoreFrom.follow has no effect, because this cluster has served clients. Remove it, also"
-                                + " in Git, or the cluster comes back as a standby after a loss. To make it a standby, see"
+                        "spec.restoreFrom.follow has no effect, because this cluster has served clients, or has begun its"
+                                + " recovery without it. Remove it, also in Git, or the cluster comes back as a standby after a loss. To make it a standby, see"
                                 + " docs/second-site.md#the-way-back");
     }
 

@@ -52,6 +52,15 @@ public final class ReleasedVolumeRule {
                 && (pool(volume).isPresent() || isShared(volume));
     }
 
+    /** Whether it had a claim when this ElasticCluster was created, or got one later. */
+    boolean isReleasedSinceCreation(PersistentVolume volume) {
+        return isLeftOver(volume)
+                && releasedAt(volume)
+                        .filter(Timestamps.parse(cluster.getMetadata().getCreationTimestamp())
+                                .orElse(Instant.MAX)::isBefore)
+                        .isPresent();
+    }
+
     private boolean isShared(PersistentVolume volume) {
         return sharedClaims.contains(volume.getSpec().getClaimRef().getName());
     }

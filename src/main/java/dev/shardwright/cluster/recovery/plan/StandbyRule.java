@@ -16,6 +16,7 @@ import dev.shardwright.base.kubernetes.ShortList;
 import dev.shardwright.base.kubernetes.ShortText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
+import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -54,11 +55,9 @@ public final class StandbyRule implements RecoverySteps {
                 all.uuid(),
                 all.repositories(),
                 refreshes.others());
-        StandbyStatus known = refreshes.status(stage);
-        this.data = known.unfinished() == null
-                ? known
-                : known.withUnusable(
-                        withoutPrimary.stream().limit(MOST_UNUSABLE).toList());
+        this.data = refreshes
+                .status(stage)
+                .withUnusable(withoutPrimary.stream().limit(MOST_UNUSABLE).toList());
     }
 
     /**
@@ -84,7 +83,9 @@ public final class StandbyRule implements RecoverySteps {
         if (!hasBegun
                 && !stages.contains(Stage.Following.name())
                 && !(follows && rule.restores().isEmpty())) {
-            return rule;
+            return follows
+                    ? new RecoveryRule(withoutFollow(cluster), rule.uuid(), rule.repositories(), rule.restores())
+                    : rule;
         }
         // The removal of all of spec.restoreFrom is no promotion, because a revert in Git removes it too.
         boolean promotes = hasBegun || isAskedAsIs(cluster) || (from.isPresent() && !follows);
@@ -135,8 +136,9 @@ public final class StandbyRule implements RecoverySteps {
                 && refreshes.others().stream().noneMatch(RecoveryRule::hasSucceeded);
     }
 
+    /** Without spec.restoreFrom, the rules of a recovery apply only after a promotion, or before there is data. */
     private boolean isCancelled() {
-        return cluster.getSpec().restoreFrom() == null;
+        return cluster.getSpec().restoreFrom() == null && (stage != Stage.Following || data.snapshot() == null);
     }
 
     private boolean keepsFailing() {
@@ -166,13 +168,22 @@ public final class StandbyRule implements RecoverySteps {
     }
 
     private Step follow() {
+        if (cluster.getSpec().restoreFrom() == null) {
+            return recovery.waiting(
+                    withData("spec.restoreFrom was removed. To go on following, put it back with follow: true. To serve"
+                            + " clients with this data, which cannot be taken back: "
+                            + commands().plugin("promote", "--as-is")),
+                    true);
+        }
         Step first = recovery.next();
         if (first.create().isEmpty()) {
             return recovery.waiting(withData(first.status().message()), first.isBlocked() || keepsFailing());
         }
         Restore wanted = first.create().get();
         Optional<Restore> same = refreshes.last().filter(last -> last.getSpec().equals(wanted.getSpec()));
-        if (same.filter(RecoveryRule::hasSucceeded).isPresent() && data.unfinished() == null) {
+        if (same.filter(last -> RecoveryRule.hasSucceeded(last) && !hasLostShardsSince(last))
+                        .isPresent()
+                && data.unfinished() == null) {
             return recovery.waiting(withData("it serves no client until it is promoted"), false);
         }
         return same.filter(last -> !RecoveryRule.hasSucceeded(last) && now.isBefore(refreshes.retryAt(last)))
@@ -181,9 +192,18 @@ public final class StandbyRule implements RecoverySteps {
                         wanted, refreshes.nextName(cluster.getMetadata().getName()), first.status(), keepsFailing()));
     }
 
+    /** The facts about shards can be older than the end of the refresh, and what that has left out can stay red. */
+    private boolean hasLostShardsSince(Restore success) {
+        return !data.unusable().isEmpty()
+                && success.getStatus().leftOut().isEmpty()
+                && Timestamps.parse(success.getStatus().finishedAt())
+                        .filter(end -> now.isAfter(end.plus(BootstrapView.FRESH)))
+                        .isPresent();
+    }
+
     private String withData(String message) {
         return (data.snapshot() == null
-                        ? "this standby has no data yet"
+                        ? "no complete refresh of this standby is recorded"
                         : "this standby has the data of " + lastSnapshot())
                 + "; " + message;
     }
@@ -202,6 +222,9 @@ public final class StandbyRule implements RecoverySteps {
 
     private Step promote() {
         Step step = recovery.next();
+        if (step.status().state() == State.Cancelled && data.snapshot() != null) {
+            return asIs();
+        }
         return step.create()
                 .map(wanted -> start(wanted, wanted.getMetadata().getName(), step.status(), false))
                 .orElse(step);
@@ -223,21 +246,29 @@ public final class StandbyRule implements RecoverySteps {
             return recovery.waiting("the operator stops the restore that runs", false);
         }
         String message = "promoted without a last restore, with the data of " + lastSnapshot()
-                + (data.unfinished() == null
-                        ? ""
-                        : ". The restore of snapshot " + data.unfinished()
-                                + " has not ended, so each index can be of either snapshot, or be missing")
                 + (data.unusable().isEmpty()
                         ? ""
-                        : ". These indices lacked a shard: " + ShortList.of(data.unusable(), MOST_UNUSABLE));
+                        : ". These indices lacked a shard: " + ShortList.of(data.unusable(), MOST_UNUSABLE))
+                + (data.unfinished() == null
+                        ? ""
+                        : ". " + StandbyStatus.describeUnfinished(data.unfinished())
+                                + ". ILM stays stopped, because it could delete an index whose copy is incomplete. Check"
+                                + " the data (docs/second-site.md#if-the-bucket-cannot-be-read), then start it: "
+                                + commands().es("POST", "/_ilm/start"));
         return new Step(new RecoveryStatus(State.Cancelled, null, message), false, Optional.empty());
     }
 
-    /** Adds the status of the standby. Its pause can have begun at any time, so all parts of it must be ended. */
+    /**
+     * Adds the status of the standby. Its pause can have begun at any time, so all parts of it must be ended. But only a
+     * restore that succeeds repairs the actions of ILM that its snapshot has interrupted.
+     */
     private Step described(Step step) {
         RecoveryStatus status = step.status();
         if (status.state() != State.Restored) {
-            status = status.withPaused(List.of(Paused.values()));
+            boolean holdsIlm = !status.state().isOpen() && data.snapshot() != null && data.unfinished() != null;
+            status = status.withPaused(Stream.of(Paused.values())
+                    .filter(part -> !holdsIlm || part != Paused.Lifecycles)
+                    .toList());
         }
         if (step.isBlocked() && stage == Stage.Promoting && data.snapshot() != null) {
             status = status.withMessage(status.message() + ". To serve the data that this standby has: "
@@ -251,7 +282,9 @@ public final class StandbyRule implements RecoverySteps {
                 status.withStandby(
                         status.state().isOpen()
                                 ? data
-                                : refreshes.status(Stage.Promoted).withUnusable(data.unusable())),
+                                : refreshes
+                                        .status(Stage.Promoted)
+                                        .withUnusable(status.state() == State.Restored ? List.of() : data.unusable())),
                 step.isBlocked(),
                 step.create());
     }
@@ -261,13 +294,18 @@ public final class StandbyRule implements RecoverySteps {
                 cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
     }
 
-    /** A refresh serves no client, so only the end of the recovery can pass over newer data. */
+    /**
+     * A refresh serves no client, so only the end of the recovery can pass over newer data. A volume that the standby itself
+     * has released has none.
+     */
     @Override
     public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
         if (servesAsIs() || (stage == Stage.Following && !isCancelled())) {
             return step;
         }
-        Step checked = recovery.unlessVolumesAreNewer(step, volumes);
+        Step checked = recovery.unlessVolumesAreNewer(step, () -> volumes.get().stream()
+                .filter(volume -> !new ReleasedVolumeRule(cluster).isReleasedSinceCreation(volume))
+                .toList());
         return checked.equals(step) ? step : described(checked);
     }
 

@@ -16,13 +16,18 @@ import java.util.Optional;
 public final class RecoveryChoiceFactory {
     private RecoveryChoiceFactory() {}
 
+    /** @param isRefresh whether the cluster stays a standby after the restore */
     public static RecoveryChoiceBuilder of(
-            SnapshotCatalog catalog, OtherRepositories others, WantedSnapshot wanted, ServerIdentity server) {
+            SnapshotCatalog catalog,
+            OtherRepositories others,
+            WantedSnapshot wanted,
+            ServerIdentity server,
+            boolean isRefresh) {
         RecoveryChoiceBuilder report = RecoveryChoiceBuilder.builder().snapshots(catalog.size());
         RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted);
         Optional<String> stop = decision.snapshot()
                 .flatMap(new VersionTooOldRule(catalog, wanted, server)::refusal)
-                .or(decision::why);
+                .or(isRefresh ? decision::whyNoRefresh : decision::why);
         if (stop.isPresent()) {
             // The number is left out if it is 0, because the cluster would take that as permission to start empty.
             return report.snapshots(catalog.size() == 0 ? null : catalog.size()).message(stop.get());

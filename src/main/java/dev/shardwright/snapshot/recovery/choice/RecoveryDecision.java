@@ -49,6 +49,18 @@ public record RecoveryDecision(
         return stops.stream().findFirst().map(this::why);
     }
 
+    /**
+     * The same for a refresh of a standby. A newer snapshot that no schedule repeats stops only its promotion, because the
+     * next backup ends that stop.
+     */
+    Optional<String> whyNoRefresh() {
+        return stops.stream()
+                .filter(stop -> stop.cause() != Cause.NEWER_DATA
+                        || stop.other().flatMap(CatalogEntry::series).isPresent())
+                .findFirst()
+                .map(this::why);
+    }
+
     /** One stop in full, and the snapshots of the others. */
     public String why(Stop shown) {
         List<String> further = stops.stream()

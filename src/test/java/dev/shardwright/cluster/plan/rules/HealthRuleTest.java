@@ -2,14 +2,26 @@ package dev.shardwright.cluster.plan.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterStatusBuilder;
+import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.StandbyStatus;
+import dev.shardwright.api.StandbyStatus.Stage;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth.Status;
 import dev.shardwright.cluster.Answer;
+import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.plan.Plan;
+import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.cluster.plan.nodes.NodePlan;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A restart needs green health, or yellow health that cannot turn green by waiting. */
@@ -117,6 +129,22 @@ class HealthRuleTest {
                 .contains("update.ignoreRules: [ClusterNotHealthy]");
         assertThat(red.wantsWith("update: {ignoreRules: [ClusterNotHealthy]}").replaced())
                 .containsExactly("es-data-2");
+    }
+
+    @ParameterizedTest
+    @EnumSource(State.class)
+    void redStandbyRestartsBetweenItsRestores(State state) {
+        Scene red = threeDataNodes().answers(a -> a.shards("broken/3: -", "logs/0: es-data-0 es-data-1"));
+        ElasticCluster cluster = red.wanted();
+        StandbyStatus standby =
+                new StandbyStatus(state.isOpen() ? Stage.Following : Stage.Promoted, null, null, null, null, List.of());
+        cluster.setStatus(ElasticClusterStatusBuilder.builder(cluster.getStatus())
+                .recovery(new RecoveryStatus(state, null, "").withStandby(standby))
+                .build());
+
+        Plan plan = Planner.plan(cluster, red.observe(), Fixtures.NOW);
+
+        assertThat(plan.nodes().stream().anyMatch(NodePlan::isAboutToStop)).isEqualTo(state == State.Waiting);
     }
 
     /** #779, #1424: upgrades waited forever for a yellow cluster that could not turn green. */

@@ -55,14 +55,16 @@ class WaitingScheduleTest {
 
         SchedulePlan later = scene.settled("2026-12-09T05:00:01Z");
 
-        assertThat(scene.snapshots).isEmpty();
+        assertThat(later.change()).isEmpty();
         assertThat(conditions()).contains("Ready=False ClusterIsStandby").noneMatch(one -> one.startsWith("Stalled"));
         assertThat(later.status().nextRun()).as("no backup becomes overdue").isNull();
 
         repository("True", "Verified");
-        scene.settled("2026-12-09T08:15:00Z");
 
-        assertThat(scene.snapshots).hasSize(1);
+        assertThat(scene.settled("2026-12-09T08:15:00Z")
+                        .change()
+                        .map(c -> c.object().getMetadata().getName()))
+                .contains("nightly-20261209-081500");
     }
 
     /** A cluster that is hibernated every night at the time of its schedule must still get backups. */

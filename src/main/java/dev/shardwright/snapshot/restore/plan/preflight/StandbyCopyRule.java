@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
+import dev.shardwright.snapshot.verification.MemberNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,21 @@ public record StandbyCopyRule(RestoreFacts facts) {
         return record.overwriting(copies().stream()
                 .filter(index -> record.targets().containsKey(index.name()))
                 .toList());
+    }
+
+    /**
+     * Whether a restore cannot replace the features of the last one. It leaves those alone that it does not request. And a
+     * version whose snapshots do not list a system data stream under its feature refuses one that exists.
+     */
+    public boolean needsResetOfFeatures(Set<String> restored, List<String> next, SnapshotInfo snapshot) {
+        Set<String> listed = snapshot.featureIndices().stream()
+                .flatMap(index -> MemberNames.stream(index).stream())
+                .collect(Collectors.toSet());
+        return !next.containsAll(restored)
+                || facts.streams().stream()
+                        .filter(DataStreamInfo::system)
+                        .map(DataStreamInfo::name)
+                        .anyMatch(stream -> snapshot.dataStreams().contains(stream) && !listed.contains(stream));
     }
 
     /** The aliases of data streams, and those whose name an index or a data stream has in the snapshot. */
