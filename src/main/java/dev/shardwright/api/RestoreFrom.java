@@ -112,6 +112,12 @@ public record RestoreFrom(
         return repositoryRef.name().equals(repository.getMetadata().getName());
     }
 
+    /** The message if no repository of the cluster has this name. */
+    public String describeMissingRepository() {
+        return "there is no SnapshotRepository " + repositoryRef.name()
+                + " whose clusterRef names this cluster. Apply it together with the cluster, or correct the name";
+    }
+
     public boolean follows() {
         return follow != null;
     }

@@ -50,7 +50,10 @@ class ArgoCdTest {
                 .isEqualTo(test.get("healthStatus"));
     }
 
-    /** Flux and Helm have no state for a resource that is suspended on purpose. It must not be a failure there. They have none either for a red cluster that can recover. */
+    /**
+     * Flux and Helm have no state for a resource that is suspended on purpose. It must not be a failure there. They have none
+     * either for a red cluster that can recover, or for a standby, which is not Ready.
+     */
     @ParameterizedTest
     @MethodSource("resources")
     void fluxAndHelmJudgeAsArgoCdDoes(Path file) throws Exception {
@@ -59,7 +62,7 @@ class ArgoCdTest {
                 .get("status")
                 .asText();
         Map<String, List<Kstatus>> same = Map.of(
-                "Healthy", List.of(Kstatus.Current),
+                "Healthy", List.of(file.toString().endsWith("_standby.yaml") ? Kstatus.InProgress : Kstatus.Current),
                 "Progressing", List.of(Kstatus.InProgress),
                 "Degraded", List.of(file.endsWith("cluster_red.yaml") ? Kstatus.InProgress : Kstatus.Failed),
                 "Suspended", List.of(Kstatus.Current, Kstatus.InProgress));

@@ -15,7 +15,6 @@ import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.problems.Problem;
-import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
@@ -64,7 +63,7 @@ public final class AwaitedData {
                 .filter(created -> now.isAfter(created.plus(StalledRule.LONGEST_WAIT)))
                 .isPresent();
         Optional<String> lack = repositories.stream().noneMatch(from::names)
-                ? Optional.of(RecoveryRule.missing(from))
+                ? Optional.of(from.describeMissingRepository())
                 : repositories.stream()
                         .filter(repository -> from.names(repository) || !isLate)
                         .flatMap(repository -> missingSecret(repository, seen).stream())
@@ -101,10 +100,10 @@ public final class AwaitedData {
 
     /** The value of the annotation. That of a standby has its stage, so that a promotion stays final without the status. */
     public static Optional<String> annotation(RecoveryStatus recovery) {
+        if (!recovery.state().isOpen()) {
+            return Optional.empty();
+        }
         return Optional.of(
-                        recovery.standby() == null
-                                ? "true"
-                                : recovery.standby().stage().name())
-                .filter(value -> recovery.state().isOpen());
+                recovery.standby() == null ? "true" : recovery.standby().stage().name());
     }
 }

@@ -84,11 +84,6 @@ public record RecoveryRule(
         }
     }
 
-    public static String missing(RestoreFrom from) {
-        return "there is no SnapshotRepository " + from.repositoryRef().name()
-                + " whose clusterRef names this cluster. Apply it together with the cluster, or correct the name";
-    }
-
     private Phase phase() {
         if (succeeded().isPresent() || from() == null) {
             return Phase.OPENING;
@@ -103,8 +98,13 @@ public record RecoveryRule(
     public Step next() {
         return switch (phase()) {
             case FORMING ->
-                waiting(repository().isEmpty() ? missing(from()) : "the repository is read when all nodes run", false);
-            case CHOOSING -> repository().map(this::choose).orElseGet(() -> waiting(missing(from()), true));
+                waiting(
+                        repository().isEmpty()
+                                ? from().describeMissingRepository()
+                                : "the repository is read when all nodes run",
+                        false);
+            case CHOOSING ->
+                repository().map(this::choose).orElseGet(() -> waiting(from().describeMissingRepository(), true));
             case RESTORING -> progress(running().orElseThrow());
             case OPENING ->
                 succeeded()
