@@ -252,7 +252,7 @@ spec:
             and on (namespace, name) shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason="RefreshBlocked"} == 1
           labels: {severity: warning}
           annotations:
-            summary: 'The standby {{ $labels.namespace }}/{{ $labels.name }} cannot restore the newest backup. For the cause: kubectl shardwright why {{ $labels.name }} -n {{ $labels.namespace }}'
+            summary: 'The standby {{ $labels.namespace }}/{{ $labels.name }} cannot restore the newest backup, and `kubectl shardwright why {{ $labels.name }} -n {{ $labels.namespace }}` names the cause.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/StandbyBehind.md
         # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck

@@ -228,7 +228,7 @@ public enum ConditionReason implements Reason {
             Stalled,
             "True",
             "a standby cannot restore the newest backup, so its data gets older",
-            "correct the cause in the message: see [the runbook](runbooks/StandbyBehind.md)"),
+            "upgrade or enlarge the standby, or correct its repository: see [the runbook](runbooks/StandbyBehind.md)"),
     RecoveryBlocked(
             Stalled,
             "True",

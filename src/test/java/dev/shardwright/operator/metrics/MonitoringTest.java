@@ -54,7 +54,7 @@ class MonitoringTest {
                     .contains("\n## What to look at\n", "\n## What to do\n");
             runbooks.add(name + ".md");
         }
-        assertThat(runbooks).hasSize(20);
+        assertThat(runbooks).hasSize(21);
         try (Stream<Path> files = Files.list(Path.of("docs", "runbooks"))) {
             assertThat(files.map(file -> file.getFileName().toString())).containsExactlyInAnyOrderElementsOf(runbooks);
         }
