@@ -56,7 +56,7 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
     /** The settings that explain why Elasticsearch gave a primary shard of this index no node; empty if it has another cause. */
     public Map<String, String> ofRefused(IndexDetails index) {
         Map<String, String> allocation = below(OF_INDEX, index.settings());
-        Map<String, String> filters = select(allocation, (key, value) -> key.matches("(require|include|exclude)[.].+"));
+        Map<String, String> filters = filters(allocation);
         Map<String, String> found =
                 select(allocation, (key, value) -> key.equals(ENABLE) && !value.equalsIgnoreCase("all"));
         if (!nodes.canHold(filters)) {
@@ -65,6 +65,24 @@ public record BlockingSettingsRule(ClusterFeatures nodes) {
         }
         // Whether this limit is the cause depends on where the other shards are.
         return withPrefix(OF_INDEX, found.isEmpty() ? select(allocation, (key, value) -> key.equals(LIMIT)) : found);
+    }
+
+    /**
+     * The settings for which a new cluster would refuse a primary shard of this index. A node that has the files of a primary
+     * starts it against all of them, but no other node would take a replica.
+     */
+    public Map<String, String> ofOverwritten(IndexDetails index) {
+        Map<String, String> allocation = below(OF_INDEX, index.settings());
+        long holders = nodes.nodesFor(filters(allocation)).count();
+        long limit = Long.parseLong(allocation.getOrDefault(LIMIT, "-1"));
+        boolean wouldBeRefused = holders == 0
+                || "none".equalsIgnoreCase(allocation.get(ENABLE))
+                || (limit > 0 && index.shards() > limit * holders);
+        return wouldBeRefused ? ofRefused(index) : Map.of();
+    }
+
+    private static Map<String, String> filters(Map<String, String> allocation) {
+        return select(allocation, (key, value) -> key.matches("(require|include|exclude)[.].+"));
     }
 
     private static Map<String, String> select(Map<String, String> settings, BiPredicate<String, String> which) {

@@ -41,7 +41,8 @@ record IndexSettingOverrides(RestoreRun at) {
                             .toList();
             List<IndexDetails> indices = all.stream().filter(record::hasMade).toList();
             RestoreProgress shards = RestoreProgressReader.shardsOf(at.cluster(), record);
-            RestoreRecord next = withBlocks(withRemovals(leftOut.afterErrors(record, shards), all, shards), indices);
+            RestoreRecord usable = withRemovals(leftOut.afterErrors(record, shards), all, shards);
+            RestoreRecord next = withBlocks(withRemovalsOfStandby(usable, indices), indices);
             boolean hasLeftOut = next.targets().size() < record.targets().size();
             record = next.equals(record) ? record : at.save(next);
             if (hasLeftOut) {
@@ -123,6 +124,26 @@ record IndexSettingOverrides(RestoreRun at) {
                             + " node pools, and for a mounted index the license. GET /_cluster/allocation/explain has the cause");
         }
         return next;
+    }
+
+    /** Adds the settings that a new cluster would remove. Elasticsearch refuses no shard whose files a standby has. */
+    private RestoreRecord withRemovalsOfStandby(RestoreRecord record, List<IndexDetails> indices) {
+        if (!at.restore().belongsToStandby()) {
+            return record;
+        }
+        BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
+        RecoveryChanges changes = record.coverage().recovery();
+        for (IndexDetails index : indices) {
+            Map<String, String> found = rule.ofOverwritten(index);
+            if (!found.isEmpty() && record.targets().containsKey(index.name())) {
+                changes = changes.without(index.name(), found);
+            }
+        }
+        if (changes.equals(record.coverage().recovery())) {
+            return record;
+        }
+        // A node that is away may be the one that these settings ask for.
+        return at.awaitNodes() ? withRemovalsOfStandby(record, indices) : record.with(changes);
     }
 
     /**
