@@ -276,6 +276,65 @@ later:
     requests: |
       PUT /_security/user/past-carl {password: of-the-past, roles: [viewer]}
 
+# What a standby has restored before "changes" alters it.
+before changes:
+  objects that change:
+    percent: 100
+    requests: |
+      PUT /past-current-1 {aliases: {past-current: {is_write_index: true}}}
+      FILL past-current
+      FILL past-deleted
+      FILL past-recreated
+      FILL past-reopened
+      POST /past-reopened/_close?wait_for_active_shards=1
+      PUT /_index_template/past-feed {index_patterns: ["past-feed-*"], data_stream: {}}
+      FILL past-feed-rolled
+      FILL past-feed-deleted
+      FILL past-feed-recreated
+      PUT /_template/past-dropped {index_patterns: ["past-dropped-*"]}
+      PUT /_ingest/pipeline/past-dropped {processors: []}
+      PUT /_security/user/past-dora {password: of-the-past, roles: [viewer]}
+
+changes:
+  moved alias:
+    percent: 70
+    requests: |
+      FILL past-current-2
+      POST /_aliases {actions: [{remove: {index: past-current-1, alias: past-current}}, {add: {index: past-current-2, alias: past-current}}]}
+  deleted index:
+    percent: 70
+    requests: |
+      DELETE /past-deleted
+      <PUT /past-plain/_alias/past-deleted|>
+  recreated index:
+    percent: 70
+    requests: |
+      DELETE /past-recreated
+      PUT /past-recreated {settings: {number_of_shards: <1|2>}, mappings: {properties: {number: {type: keyword}}}}
+      <FILL past-recreated|>
+  reopened index:
+    requests: |
+      POST /past-reopened/_open?wait_for_active_shards=1
+  rolled stream:
+    percent: 70
+    requests: |
+      POST /past-feed-rolled/_rollover
+      FILL past-feed-rolled
+  deleted stream:
+    percent: 70
+    requests: |
+      DELETE /_data_stream/past-feed-deleted
+  recreated stream:
+    requests: |
+      DELETE /_data_stream/past-feed-recreated
+      <FILL past-feed-recreated|PUT /_data_stream/past-feed-recreated>
+  deleted definitions:
+    percent: 70
+    requests: |
+      DELETE /_template/past-dropped
+      DELETE /_ingest/pipeline/past-dropped
+      DELETE /_security/user/past-dora
+
 # After these, the cluster accepts no new index.
 limits:
   limit of the cluster's shards:
