@@ -106,7 +106,9 @@ public final class ReferenceFields {
                     new ReferenceFields()
                             .to("SnapshotSchedule", OPERATOR, "requireSnapshot.scheduleName")
                             .with(ANY_CLUSTER, "")),
-            Map.entry("ClusterContent", ANY_CLUSTER),
+            Map.entry(
+                    "ClusterContent",
+                    new ReferenceFields().with(ANY_CLUSTER, "").with(POD_SPEC, "copyJob.podTemplate.spec.")),
             Map.entry("ElasticUser", CLUSTER_REF));
 
     record Field(List<String> path, String kind, Use use) {}
