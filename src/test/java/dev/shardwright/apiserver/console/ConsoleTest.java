@@ -134,7 +134,7 @@ class ConsoleTest extends InBrowser {
         browser.await("Would change");
         assertThat(browser.text())
                 .contains(
-                        "Update indexTemplates/products", "with name [<img src=x>]", "What to do: do what the message")
+                        "Update indexTemplates/products", "with name [<img src=x>]", "What to do: correct each object")
                 .doesNotContain("in-the-body");
         assertThat(browser.evaluate("document.querySelectorAll('main img').length")
                         .asInt())
