@@ -23,6 +23,12 @@ nameReference:
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/initContainers/env/valueFrom/configMapKeyRef/name}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/containers/envFrom/configMapRef/name}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/containers/env/valueFrom/configMapKeyRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/configMap/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/projected/sources/configMap/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/initContainers/envFrom/configMapRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/initContainers/env/valueFrom/configMapKeyRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/containers/envFrom/configMapRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/containers/env/valueFrom/configMapKeyRef/name}
   - kind: ElasticCluster
     group: shardwright.dev
     fieldSpecs:
@@ -40,26 +46,31 @@ nameReference:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
   - kind: PriorityClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/priorityClassName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/priorityClassName}
   - kind: ResourceClaim
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/resourceClaims/resourceClaimName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/resourceClaims/resourceClaimName}
   - kind: ResourceClaimTemplate
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
   - kind: RuntimeClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/runtimeClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/runtimeClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/runtimeClassName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/runtimeClassName}
   - kind: Secret
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/auth/users/secretName}
@@ -128,11 +139,22 @@ nameReference:
       - {group: shardwright.dev, kind: IndexLifecycle, path: spec/external/caSecretName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/external/credentialsSecretName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/external/caSecretName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/imagePullSecrets/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/secret/secretName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/projected/sources/secret/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/csi/nodePublishSecretRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/azureFile/secretName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/iscsi/secretRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/initContainers/envFrom/secretRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/initContainers/env/valueFrom/secretKeyRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/containers/envFrom/secretRef/name}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/containers/env/valueFrom/secretKeyRef/name}
   - kind: SecretProviderClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
   - kind: ServiceAccount
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/serviceAccountName}
@@ -141,6 +163,8 @@ nameReference:
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/serviceAccount}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/serviceAccountName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/serviceAccount}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/serviceAccountName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/serviceAccount}
   - kind: Snapshot
     group: shardwright.dev
     fieldSpecs:
@@ -163,6 +187,7 @@ nameReference:
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
       - {group: shardwright.dev, kind: SnapshotSchedule, path: spec/drill/throwAwayCluster/storage/storageClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
   - kind: VolumeAttributesClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/storage/volumeAttributesClassName}
@@ -170,3 +195,4 @@ nameReference:
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
       - {group: shardwright.dev, kind: SnapshotSchedule, path: spec/drill/throwAwayCluster/storage/volumeAttributesClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
+      - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
