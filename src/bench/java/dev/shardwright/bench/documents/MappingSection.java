@@ -96,11 +96,13 @@ public final class MappingSection implements Section {
         AtomicInteger written = new AtomicInteger();
         List<Instant> refused = new CopyOnWriteArrayList<>();
         Runnable write = () -> {
-            try {
-                server.send("PUT", "/" + alias + "/_doc/new-" + written.get(), "{\"amount\": 1}");
-                written.incrementAndGet();
-            } catch (IllegalStateException e) {
+            String lines = "{\"index\": {\"_id\": \"new-" + written.get() + "\"}}\n{\"amount\": 1}\n";
+            if (server.json("POST", "/" + alias + "/_bulk", lines)
+                    .required("errors")
+                    .asBoolean()) {
                 refused.add(Instant.now());
+            } else {
+                written.incrementAndGet();
             }
         };
         double whole;
