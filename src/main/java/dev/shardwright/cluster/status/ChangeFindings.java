@@ -36,8 +36,8 @@ final class ChangeFindings {
         ConditionReason reason = problems.getFirst().reason();
         if (reason == ConditionReason.CheckingUpgrade
                 && report.seen().upgrade().isEmpty()
-                && report.reportedStall().isPresent()) {
-            Optional<Finding> last = report.found(StatusCheck.Spec, ConditionReason.UpgradeBlocked);
+                && report.stored().stall().isPresent()) {
+            Optional<Finding> last = report.stored().found(StatusCheck.Spec, ConditionReason.UpgradeBlocked);
             if (last.isPresent()) {
                 return last.stream();
             }

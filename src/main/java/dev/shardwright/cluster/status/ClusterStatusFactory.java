@@ -61,7 +61,7 @@ public final class ClusterStatusFactory {
                         .or(() -> before.map(ElasticClusterStatus::version))
                         .orElse(null))
                 .clusterUUID(report.uuid().orElse(null))
-                .nodes(report.members() + "/" + report.wanted())
+                .nodes(report.nodes().members() + "/" + report.nodes().wanted())
                 .waitingFor(waitingFor(report, plan, stalled).orElse(null))
                 .bootstrap(bootstrap(report, before.map(ElasticClusterStatus::bootstrap)))
                 .plan(plan)
@@ -215,7 +215,7 @@ public final class ClusterStatusFactory {
             if (volumes.isPresent()) {
                 return reconciling(report, ConditionReason.ChangesPending, volumes.get());
             }
-            return report.pollMode() == PollMode.STEADY || !report.wasTrue(ConditionType.Reconciling)
+            return report.pollMode() == PollMode.STEADY || !report.stored().wasTrue(ConditionType.Reconciling)
                     ? done(report)
                     : reconciling(
                             report,
@@ -273,8 +273,8 @@ public final class ClusterStatusFactory {
         if (report.plan().takesOver()) {
             return Optional.of(TakeoverProgress.of(report));
         }
-        if (!report.missing().isEmpty()) {
-            return Optional.of(ConditionMessages.of(report.missing()));
+        if (!report.nodes().missing().isEmpty()) {
+            return Optional.of(ConditionMessages.of(report.nodes().missing()));
         }
         if (report.facts().isEmpty()) {
             return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);

@@ -55,14 +55,14 @@ final class ConditionMessages {
 
     /** A message about the cluster with the nodes that are not in it. In a cluster that has formed, they are the cause. */
     static String withMissing(ReconcileResult report, String message) {
-        if (report.missing().isEmpty()) {
+        if (report.nodes().missing().isEmpty()) {
             return message;
         }
         return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
-                        || report.missing().stream()
+                        || report.nodes().missing().stream()
                                 .anyMatch(node -> node.view().fails())
-                ? of(report.missing()) + "; " + message
-                : ShortText.clause(message) + "; " + of(report.missing());
+                ? of(report.nodes().missing()) + "; " + message
+                : ShortText.clause(message) + "; " + of(report.nodes().missing());
     }
 
     /** Nodes that are in the cluster, but whose pods do not become ready. */

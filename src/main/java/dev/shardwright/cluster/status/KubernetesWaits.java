@@ -85,7 +85,8 @@ final class KubernetesWaits {
     /** Whether a failing node only waits for an image. The kubelet may hide a reported cause behind its back-off message. */
     static boolean mayStillStart(ReconcileResult report, NodePlan node) {
         return waitOf(report, node).isPresent()
-                && (report.reportedStall().isEmpty() || !report.wasFound(StatusCheck.FailingNode, node.node()));
+                && (report.stored().stall().isEmpty()
+                        || !report.stored().wasFound(StatusCheck.FailingNode, node.node()));
     }
 
     /** A node whose lost volume the operator is going to replace needs no user. */

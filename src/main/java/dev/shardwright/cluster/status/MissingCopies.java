@@ -23,7 +23,7 @@ record MissingCopies(boolean isNodeAway, Set<String> staying, Set<String> lost, 
     static final MissingCopies NONE = new MissingCopies(false, Set.of(), Set.of(), false);
 
     MissingCopies after(ReconcileResult report) {
-        boolean isAway = !report.away().isEmpty();
+        boolean isAway = !report.nodes().away().isEmpty();
         if (report.facts().isEmpty()) {
             return new MissingCopies(isAway, staying, lost, isLostAgain);
         }

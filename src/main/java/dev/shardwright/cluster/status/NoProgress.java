@@ -35,7 +35,8 @@ final class NoProgress {
 
     static boolean wasFound(ReconcileResult report) {
         return Stream.of(ConditionReason.NoProgress, ConditionReason.ShardsNotAllocated)
-                .anyMatch(reason -> report.found(StatusCheck.Standstill, reason).isPresent());
+                .anyMatch(reason ->
+                        report.stored().found(StatusCheck.Standstill, reason).isPresent());
     }
 
     static Stream<Finding> of(ReconcileResult report) {
@@ -43,7 +44,7 @@ final class NoProgress {
             return Stream.empty();
         }
         LastProgress last = report.lastProgress().get();
-        Optional<Finding> reported = report.found(StatusCheck.Standstill, ConditionReason.ShardsNotAllocated);
+        Optional<Finding> reported = report.stored().found(StatusCheck.Standstill, ConditionReason.ShardsNotAllocated);
         if (reported.isPresent() && !report.now().isBefore(last.deadline()) && readsShards(report)) {
             return reported.stream();
         }
@@ -71,7 +72,7 @@ final class NoProgress {
         ClusterCommands commands = report.commands();
         List<String> parts = new ArrayList<>();
         report.doubt().map(MasterMajority::message).ifPresent(parts::add);
-        report.away().stream()
+        report.nodes().away().stream()
                 .flatMap(node -> ownCause(node, report).stream())
                 .limit(MOST_NODES)
                 .forEach(parts::add);
@@ -97,7 +98,7 @@ final class NoProgress {
         if (report.isRed()) {
             parts.add("the cluster is red");
         }
-        report.away().stream()
+        report.nodes().away().stream()
                 .filter(node -> !node.blockedBy().equals(Optional.of(NodeRule.ShutdownInProgress)))
                 .findFirst()
                 .map(node -> whereToLook(node, commands))
@@ -119,7 +120,7 @@ final class NoProgress {
 
     /** If a node is away, its shards are only a consequence. */
     private static boolean isAboutShards(ReconcileResult report) {
-        return ChangeProgress.waitsForShards(report) && report.away().isEmpty();
+        return ChangeProgress.waitsForShards(report) && report.nodes().away().isEmpty();
     }
 
     private static boolean recoveriesStandStill(ReconcileResult report) {

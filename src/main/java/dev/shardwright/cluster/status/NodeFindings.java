@@ -47,7 +47,7 @@ final class NodeFindings {
 
     /** After a slow start, the election still gets its time. A restart of the operator gives it none. */
     private static Instant endOfInspection(Instant created, List<NodePlan> masters, ReconcileResult report) {
-        if (report.wasFound(StatusCheck.KeptVolumes, Finding.CLUSTER)) {
+        if (report.stored().wasFound(StatusCheck.KeptVolumes, Finding.CLUSTER)) {
             return Finding.AT_ONCE;
         }
         Stream<Instant> elections = masters.stream()
@@ -67,7 +67,7 @@ final class NodeFindings {
     }
 
     static Stream<Finding> failing(ReconcileResult report) {
-        Set<String> failing = Stream.concat(report.missing().stream(), neededBeforeRemoval(report))
+        Set<String> failing = Stream.concat(report.nodes().missing().stream(), neededBeforeRemoval(report))
                 .filter(n -> n.state() == NodeCondition.State.Failing || runsBesideFailingContainer(report, n))
                 .filter(n -> !KubernetesWaits.mayStillStart(report, n))
                 .map(NodePlan::node)
@@ -85,7 +85,8 @@ final class NodeFindings {
         if (report.plan().readOnly()) {
             return Stream.empty();
         }
-        boolean reported = report.found(StatusCheck.UnreadyNode, ConditionReason.NodesNotReady)
+        boolean reported = report.stored()
+                .found(StatusCheck.UnreadyNode, ConditionReason.NodesNotReady)
                 .isPresent();
         return Finding.ofNodes(
                 report,
@@ -93,7 +94,7 @@ final class NodeFindings {
                 node -> {
                     Instant since = report.unreadySince().get(node.node());
                     if (since == null
-                            || !report.missing().contains(node)
+                            || !report.nodes().missing().contains(node)
                             || node.view().isKeptUnreadyByOthers()) {
                         return Optional.empty();
                     }

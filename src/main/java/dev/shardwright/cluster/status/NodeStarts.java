@@ -61,7 +61,7 @@ final class NodeStarts {
         if (report.hibernates()) {
             return Optional.empty();
         }
-        return report.away().stream()
+        return report.nodes().away().stream()
                 .filter(node -> isStarting(node, report))
                 .flatMap(node -> node.view().pod().flatMap(pod -> step(node, pod)).stream())
                 .min(Comparator.comparing(Step::since));
@@ -85,6 +85,6 @@ final class NodeStarts {
     private static boolean isKnownToStart(Pod pod, ReconcileResult report) {
         return !NodeCondition.hasEndedItsStart(pod, report.seen().elasticsearch())
                 && (report.seen().elasticsearch().ownAnswerOf(pod).isPresent()
-                        || report.wasFound(StatusCheck.SlowStart, Finding.CLUSTER));
+                        || report.stored().wasFound(StatusCheck.SlowStart, Finding.CLUSTER));
     }
 }

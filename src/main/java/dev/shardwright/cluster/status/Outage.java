@@ -48,7 +48,7 @@ final class Outage {
         if (report.facts().isEmpty()) {
             return awaitsMajority(report) ? Set.of() : Set.of(Finding.CLUSTER);
         }
-        Set<String> subjects = report.missing().stream()
+        Set<String> subjects = report.nodes().missing().stream()
                 .filter(node ->
                         node.view().hasBeenMember() && node.view().member().isEmpty())
                 .filter(node -> !returns(node, report))
@@ -73,9 +73,9 @@ final class Outage {
                 .pollFailure()
                 .filter(failure -> OF_CREDENTIALS.contains(failure.problem()))
                 .isPresent();
-        Duration limit = refusesLogin && report.missing().isEmpty() ? FOR_CREDENTIALS : LIMIT;
+        Duration limit = refusesLogin && report.nodes().missing().isEmpty() ? FOR_CREDENTIALS : LIMIT;
         return report.unattendedSince().entrySet().stream()
-                .map(down -> report.wasFound(StatusCheck.UnexplainedOutage, down.getKey())
+                .map(down -> report.stored().wasFound(StatusCheck.UnexplainedOutage, down.getKey())
                         ? Finding.AT_ONCE
                         : down.getValue().plus(limit).plus(lateness(report)))
                 .min(Comparator.naturalOrder())
@@ -114,7 +114,8 @@ final class Outage {
         if (!mustServe(report)) {
             return Stream.empty();
         }
-        boolean serves = report.facts().isPresent() && !report.isRed() && report.hasNodeForClients();
+        boolean serves =
+                report.facts().isPresent() && !report.isRed() && report.nodes().hasNodeForClients();
         if (serves && (unattended(report).isEmpty() || PlannedChange.explains(report))) {
             return Stream.empty();
         }
@@ -179,7 +180,7 @@ final class Outage {
     private static boolean starts(Pod pod, ReconcileResult report) {
         ElasticsearchFacts facts = report.seen().elasticsearch();
         boolean wasFound = Stream.of(Finding.CLUSTER, pod.getMetadata().getName())
-                .anyMatch(subject -> report.wasFound(StatusCheck.UnexplainedOutage, subject));
+                .anyMatch(subject -> report.stored().wasFound(StatusCheck.UnexplainedOutage, subject));
         return !NodeCondition.hasEndedItsStart(pod, facts)
                 && (!wasFound || facts.ownAnswerOf(pod).isPresent());
     }

@@ -44,7 +44,8 @@ final class OverlappingSnapshots {
 
     private static boolean holdChange(ReconcileResult report) {
         boolean isReadAgain = ChangeProgress.isBlocked(report, Set.of(NodeRule.ClusterStateUnknown))
-                && report.found(StatusCheck.SnapshotsWithoutGap, ConditionReason.NoProgress)
+                && report.stored()
+                        .found(StatusCheck.SnapshotsWithoutGap, ConditionReason.NoProgress)
                         .isPresent();
         boolean isHeld = isReadAgain
                 || ChangeProgress.isBlocked(report, Set.of(NodeRule.SnapshotRunning))

@@ -63,12 +63,13 @@ final class OwnWork {
 
     private void addNewNodes() {
         boolean isForming = report.plan().bootstrap().state() != BootstrapStatus.State.Complete;
-        if (report.wanted() > 0 && (isForming || report.missing().stream().anyMatch(OwnWork::isNew))) {
+        if (report.nodes().wanted() > 0
+                && (isForming || report.nodes().missing().stream().anyMatch(OwnWork::isNew))) {
             work.add(new WorkStatus(
                     null,
-                    (isForming ? "creating the cluster, " : "adding nodes, ") + report.members() + " of "
-                            + report.wanted() + " have joined",
-                    (int) (100 * report.members() / report.wanted())));
+                    (isForming ? "creating the cluster, " : "adding nodes, ")
+                            + report.nodes().members() + " of " + report.nodes().wanted() + " have joined",
+                    (int) (100 * report.nodes().members() / report.nodes().wanted())));
         }
     }
 

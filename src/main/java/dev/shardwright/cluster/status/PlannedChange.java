@@ -66,17 +66,17 @@ public final class PlannedChange {
 
     static boolean explains(ReconcileResult report) {
         Optional<Condition> before = Conditions.find(report.cluster(), ConditionType.Ready.name());
-        if (before.isEmpty() || report.reportedStall().isPresent() || hasLostOldNode(report)) {
+        if (before.isEmpty() || report.stored().stall().isPresent() || hasLostOldNode(report)) {
             return false;
         }
         boolean continues = isIn(report.cluster().getStatus()) || hadNoCluster(before.get());
         if (!continues && !before.get().getStatus().equals("True")) {
             return false;
         }
-        if (report.missing().isEmpty()) {
+        if (report.nodes().missing().isEmpty()) {
             return continues && recovers(report);
         }
-        return report.missing().stream().allMatch(node -> isExpected(node, continues, report));
+        return report.nodes().missing().stream().allMatch(node -> isExpected(node, continues, report));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class PlannedChange {
      */
     static boolean explainsOutage(ReconcileResult report) {
         boolean restarts = report.plan().nodes().stream().anyMatch(node -> node.intent() == Intent.Restart);
-        long stopped = report.missing().stream()
+        long stopped = report.nodes().missing().stream()
                 .filter(node -> !waitsForMaster(node, report))
                 .count();
         return explains(report) && (!restarts || stopped <= 1);

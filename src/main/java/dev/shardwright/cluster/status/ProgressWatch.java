@@ -93,7 +93,7 @@ public final class ProgressWatch {
 
     /** An edit that cannot be applied is no progress, although it changes the marks. */
     private static Optional<Wait> afterEdit(Wait wait, ReconcileResult report) {
-        boolean removesCause = report.wasTrue(ConditionType.Stalled) && !NoProgress.wasFound(report);
+        boolean removesCause = report.stored().wasTrue(ConditionType.Stalled) && !NoProgress.wasFound(report);
         return removesCause || ChangeProgress.appliesSpec(report)
                 ? Optional.empty()
                 : Optional.of(new Wait(
@@ -111,7 +111,8 @@ public final class ProgressWatch {
     private static Wait next(Wait before, ReconcileResult report) {
         Map<String, Long> marks = new HashMap<>(ChangeProgress.marks(report));
         // When a user has removed a reported cause, the cluster needs time again.
-        report.reportedStall()
+        report.stored()
+                .stall()
                 .filter(stall -> !NoProgress.wasFound(report)
                         && !new Findings(report).isExplained(StatusCheck.Standstill, Finding.CLUSTER))
                 .ifPresent(stall -> marks.put("end of " + stall.getReason(), 0L));
@@ -126,7 +127,7 @@ public final class ProgressWatch {
             last = report.now();
         }
         // A node that crashes during its start does not shorten the limit until it starts again.
-        boolean includesStart = report.away().stream().anyMatch(node -> NodeStarts.isStarting(node, report))
+        boolean includesStart = report.nodes().away().stream().anyMatch(node -> NodeStarts.isStarting(node, report))
                 || (before.lastProgress().includesStart()
                         && last.equals(before.lastProgress().at()));
         return new Wait(before.generation(), before.countsFrom(), new LastProgress(last, includesStart), highest);

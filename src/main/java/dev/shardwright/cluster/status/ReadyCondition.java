@@ -59,19 +59,22 @@ final class ReadyCondition {
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());
         }
-        if (!report.missing().isEmpty()) {
+        if (!report.nodes().missing().isEmpty()) {
             return condition(
                     report,
                     ConditionReason.NodesMissing,
                     (PlannedChange.explains(report) ? PlannedChange.BEGINNING : "")
-                            + ConditionMessages.of(report.missing()) + "; " + report.members() + " of "
-                            + report.wanted() + " nodes are in the cluster" + oldNodes(report) + "; health "
+                            + ConditionMessages.of(report.nodes().missing()) + "; "
+                            + report.nodes().members() + " of "
+                            + report.nodes().wanted() + " nodes are in the cluster" + oldNodes(report) + "; health "
                             + ConditionMessages.of(facts.get(), report.commands()));
         }
         return condition(
                 report,
                 ConditionReason.AllNodesReady,
-                (report.members() == 1 ? "the node is" : "all " + report.members() + " nodes are") + " in the cluster; "
+                (report.nodes().members() == 1
+                                ? "the node is"
+                                : "all " + report.nodes().members() + " nodes are") + " in the cluster; "
                         + ConditionMessages.of(facts.get(), report.commands())
                         + ConditionMessages.restoring(report)
                         + ConditionMessages.blockedWrites(facts.get(), report)
@@ -103,9 +106,9 @@ final class ReadyCondition {
     }
 
     private static Condition downtime(ReconcileResult report, String effect) {
-        String cause = report.missing().isEmpty()
+        String cause = report.nodes().missing().isEmpty()
                 ? "the nodes have started and open their shards"
-                : ConditionMessages.of(report.missing());
+                : ConditionMessages.of(report.nodes().missing());
         return condition(
                 report, ConditionReason.PlannedDowntime, PlannedChange.BEGINNING + cause + "; meanwhile, " + effect);
     }

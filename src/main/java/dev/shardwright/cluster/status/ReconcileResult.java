@@ -3,24 +3,18 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.api.FindingStatus;
-import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.base.capacity.CapacityRisk;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.ClusterCommands;
-import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
-import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
-import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
@@ -32,21 +26,17 @@ import dev.shardwright.cluster.plan.checks.MasterMajority;
 import dev.shardwright.cluster.plan.checks.SpecComparison;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
-import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.volumes.VolumeAttributes;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.verdict.plan.Referrer;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -147,7 +137,7 @@ public record ReconcileResult(
                 Optional.ofNullable(cluster.getSpec().restoreFrom()),
                 additions.recovery(),
                 awaitsData(),
-                !missing().isEmpty());
+                !nodes().missing().isEmpty());
     }
 
     /** The UUID of the cluster, or the last known one. */
@@ -165,7 +155,7 @@ public record ReconcileResult(
     public boolean hasSettledNodes() {
         return plan.bootstrap().uuid().isPresent()
                 && facts().isPresent()
-                && missing().isEmpty()
+                && nodes().missing().isEmpty()
                 && plan.nodes().stream().allMatch(NodePlan::isDone)
                 && sizes.stream().noneMatch(ScaleReason.Recovering::isOf);
     }
@@ -223,55 +213,12 @@ public record ReconcileResult(
                 .flatMap(moments -> moments);
     }
 
-    /** The condition Stalled in the status, if it is about the current spec. */
-    Optional<Condition> reportedStall() {
-        return Conditions.find(cluster, ConditionType.Stalled.name())
-                .filter(c -> c.getStatus().equals("True"))
-                .filter(c -> Objects.equals(
-                        c.getObservedGeneration(), cluster.getMetadata().getGeneration()));
+    StoredStatus stored() {
+        return new StoredStatus(cluster);
     }
 
-    /** Whether the stored status has a finding of this check about this subject. */
-    boolean wasFound(StatusCheck check, String subject) {
-        return storedAbout(check, subject).isPresent();
-    }
-
-    Optional<FindingStatus> storedAbout(StatusCheck check, String subject) {
-        return storedFindings().stream()
-                .filter(found -> check.name().equals(found.check()))
-                .filter(found -> ("," + found.subject() + ",").contains("," + subject + ","))
-                .findFirst();
-    }
-
-    /** A finding in the stored status. A status without that field has only the first one, as its condition. */
-    Optional<Finding> found(StatusCheck check, ConditionReason reason) {
-        if (storedFindings().isEmpty()) {
-            return Conditions.find(cluster, ConditionType.Stalled.name())
-                    .filter(reason::isOf)
-                    .map(stalled -> Finding.now(reason, Finding.CLUSTER, stalled.getMessage()));
-        }
-        return storedFindings().stream()
-                .filter(found ->
-                        check.name().equals(found.check()) && reason.name().equals(found.reason()))
-                .findFirst()
-                .map(found -> Finding.now(reason, found.subject(), found.message()));
-    }
-
-    private List<FindingStatus> storedFindings() {
-        return cluster.getStatus() == null ? List.of() : cluster.getStatus().findings();
-    }
-
-    /** Whether the Service for clients has a node to send requests to. */
-    boolean hasNodeForClients() {
-        List<String> pools = cluster.getSpec().http().service().pools();
-        return plan.nodes().stream()
-                .filter(node -> node.state() == State.Member)
-                .anyMatch(node -> pools.isEmpty()
-                        || pools.contains(node.pool())
-                        || node.view()
-                                .pod()
-                                .flatMap(pod -> Labels.label(pod, Labels.SERVES_HTTP))
-                                .isPresent());
+    Membership nodes() {
+        return new Membership(cluster, plan);
     }
 
     /** The volumes that are smaller than the spec requires. */
@@ -308,11 +255,6 @@ public record ReconcileResult(
                 .isPresent();
     }
 
-    /** Whether a condition was True before this reconcile. */
-    boolean wasTrue(ConditionType type) {
-        return Conditions.isTrue(cluster, type.name());
-    }
-
     /** Facts that are recent enough to be reported as the current state. */
     public Optional<ElasticsearchFacts.Known> facts() {
         return isShortOutage()
@@ -325,39 +267,6 @@ public record ReconcileResult(
         return seen.elasticsearch().isShortOutage(now);
     }
 
-    /** The nodes in the spec that are not members of the cluster. An additional one that is held back is not missing. */
-    List<NodePlan> missing() {
-        return plan.nodes().stream()
-                .filter(ReconcileResult::isWanted)
-                .filter(n -> n.state() != State.Member)
-                .filter(n -> n.intent() != NodePlanStatus.Intent.Create
-                        || n.blockedBy()
-                                .filter(Set.of(NodeRule.TrialNotPassed, NodeRule.SnapshotNotTaken)::contains)
-                                .isEmpty())
-                .toList();
-    }
-
-    /** The missing nodes, and former members that are to be removed but have not ended yet. Their volumes can have shards. */
-    List<NodePlan> away() {
-        Stream<NodePlan> unwanted = plan.nodes().stream()
-                .filter(n -> !isWanted(n) && n.view().hasBeenMember())
-                .filter(n -> n.state() != State.Member && n.view().member().isEmpty())
-                .filter(n -> n.view().pod().isPresent() || !n.isAboutToStop());
-        return Stream.concat(missing().stream(), unwanted).toList();
-    }
-
-    /** How many nodes in the spec are members of the cluster. */
-    long members() {
-        return plan.nodes().stream()
-                .filter(ReconcileResult::isWanted)
-                .filter(n -> n.state() == State.Member)
-                .count();
-    }
-
-    int wanted() {
-        return cluster.getSpec().totalReplicas();
-    }
-
     /** Whether the cluster is hibernated or will be: its nodes are missing because the user requested it. */
     boolean hibernates() {
         return plan.isHibernated();
@@ -366,10 +275,6 @@ public record ReconcileResult(
     /** Whether a cluster that must hibernate has no pods left. */
     boolean isHibernated() {
         return hibernates() && seen.pods().isEmpty();
-    }
-
-    private static boolean isWanted(NodePlan node) {
-        return node.intent() != NodePlanStatus.Intent.Remove;
     }
 
     /** The addresses and credentials for requests to the cluster. */

@@ -61,7 +61,7 @@ final class RefusedRequests {
                 + MORE_MEMORY
                 + waiting(report, NodeRule.ClusterStateUnknown)
                         .filter(node -> node.intent() == Intent.Restart
-                                && report.missing().isEmpty())
+                                && report.nodes().missing().isEmpty())
                         .map(node ->
                                 ". The operator cannot check whether a restart is safe. If shards without a replica may be away for its time: "
                                         + restart(report, node))

@@ -36,13 +36,13 @@ final class ShardFindings {
         }
         if (refused.isEmpty()) {
             return awaitsDecision(report)
-                    ? report.found(StatusCheck.Shards, ConditionReason.ShardsNotAllocated).stream()
+                    ? report.stored().found(StatusCheck.Shards, ConditionReason.ShardsNotAllocated).stream()
                     : Stream.empty();
         }
         AllocationExplanation shard = refused.get();
         if (lacksDataOfClients(report) && awaited(report, isAboutFiles).isEmpty()) {
             // A cluster that needs a user gets no new time when another shard is explained.
-            Instant deadline = report.wasTrue(ConditionType.Stalled)
+            Instant deadline = report.stored().wasTrue(ConditionType.Stalled)
                     ? Finding.AT_ONCE
                     : shard.since().map(since -> since.plus(GRACE)).orElse(Finding.AT_ONCE);
             return Stream.of(new Finding(
@@ -51,7 +51,7 @@ final class ShardFindings {
                     deadline,
                     withBlockedRestart(RedShardAdvice.of(shard, report), report)));
         }
-        if (shard.hasGivenUp() && report.away().isEmpty() && ChangeProgress.waitsForShards(report)) {
+        if (shard.hasGivenUp() && report.nodes().away().isEmpty() && ChangeProgress.waitsForShards(report)) {
             return Stream.of(Finding.now(
                     ConditionReason.ShardsNotAllocated,
                     shard.shard(),
@@ -121,7 +121,7 @@ final class ShardFindings {
     }
 
     private static List<NodePlan> absentDataNodes(ReconcileResult report) {
-        List<NodePlan> away = report.away();
+        List<NodePlan> away = report.nodes().away();
         return report.plan().nodes().stream()
                 .filter(node ->
                         node.view().holdsShards() && node.view().member().isEmpty())
@@ -150,7 +150,7 @@ final class ShardFindings {
                 .flatMap(pool -> pool.roles().stream())
                 .anyMatch(role -> role == NodeRole.DATA || role == NodeRole.DATA_HOT);
         return !hasHotTier
-                && report.missing().isEmpty()
+                && report.nodes().missing().isEmpty()
                 && report.facts()
                         .map(ElasticsearchFacts.Known::health)
                         .filter(health -> health.status() == ClusterHealth.Status.RED && health.unassignedShards() > 0)

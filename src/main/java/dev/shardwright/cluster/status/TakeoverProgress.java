@@ -24,7 +24,7 @@ final class TakeoverProgress {
     }
 
     private static String state(ReconcileResult report) {
-        long members = report.members();
+        long members = report.nodes().members();
         String moved = Plural.of(members, "node has", "nodes have") + " moved";
         if (report.seen().pods().isEmpty()) {
             return moved;
@@ -62,8 +62,9 @@ final class TakeoverProgress {
         if (!leaving.isEmpty()) {
             return "these nodes stop, and keep their volumes: " + ShortList.of(leaving, MOST_NODES);
         }
-        if (!report.missing().isEmpty()) {
-            return "these nodes must join the cluster: " + ConditionMessages.of(report.missing());
+        if (!report.nodes().missing().isEmpty()) {
+            return "these nodes must join the cluster: "
+                    + ConditionMessages.of(report.nodes().missing());
         }
         return "the command takeover moves the next node, or removes spec.takeover after the last one. If it does not"
                 + " run, start it again";

@@ -45,7 +45,7 @@ final class UnhealthyNodeFindings {
             return stored(node, report);
         }
         ElasticsearchFacts facts = report.seen().elasticsearch();
-        Optional<Fault> found = report.wasFound(StatusCheck.SickNode, node.node())
+        Optional<Fault> found = report.stored().wasFound(StatusCheck.SickNode, node.node())
                 ? UnhealthyNodeRule.shownFault(pod, facts, report.now())
                 : UnhealthyNodeRule.fault(pod, facts, report.now())
                         .filter(fault -> UnhealthyNodeRule.isCertain(fault, answer.get()));
@@ -74,7 +74,9 @@ final class UnhealthyNodeFindings {
                 .map(answer -> new Finding(
                         ConditionReason.NodeUnhealthy,
                         node.node(),
-                        report.wasFound(StatusCheck.SickNode, node.node()) ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
+                        report.stored().wasFound(StatusCheck.SickNode, node.node())
+                                ? Finding.AT_ONCE
+                                : since.plus(Outage.LIMIT),
                         node.node()
                                 + " has left the cluster and does not join again. If its log has \"this node is unhealthy\","
                                 + " it cannot write to its volume. " + advice(Fault.VOLUME_FAILS, node, report)
@@ -86,7 +88,8 @@ final class UnhealthyNodeFindings {
      * until the node was asked again.
      */
     private static Optional<Finding> stored(NodePlan node, ReconcileResult report) {
-        return report.storedAbout(StatusCheck.SickNode, node.node())
+        return report.stored()
+                .about(StatusCheck.SickNode, node.node())
                 .filter(found -> node.view().member().isEmpty())
                 .map(found -> Finding.now(ConditionReason.NodeUnhealthy, node.node(), found.message()));
     }
@@ -132,8 +135,8 @@ final class UnhealthyNodeFindings {
                 || report.seen().versions().size() > 1) {
             return Optional.empty();
         }
-        boolean wasFound = report.wasFound(StatusCheck.SickNode, node.node())
-                || report.wasFound(StatusCheck.UnexplainedOutage, Finding.CLUSTER);
+        boolean wasFound = report.stored().wasFound(StatusCheck.SickNode, node.node())
+                || report.stored().wasFound(StatusCheck.UnexplainedOutage, Finding.CLUSTER);
         return ownAnswer(node, report)
                 .map(answer -> new Finding(
                         ConditionReason.NodeUnhealthy,

@@ -116,7 +116,7 @@ class OutageTest extends ReconciledOverTime {
                 .wants("master 3 master", "data 2 data")
                 .pod("es-data-2", UnhealthyScene::noLongerReady));
 
-        assertThat(last.away()).isEmpty();
+        assertThat(last.nodes().away()).isEmpty();
     }
 
     @Test
