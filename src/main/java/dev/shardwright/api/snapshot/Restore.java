@@ -47,8 +47,8 @@ public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implemen
     /** Annotation on the Restores of a standby: the stage in which its cluster has created it. */
     public static final String STANDBY = "shardwright.dev/standby";
 
-    /** Annotation on the Restores of a standby: a digest of what else than their spec decides about the restored settings. */
-    public static final String TERMS = "shardwright.dev/standby-terms";
+    /** Annotation on the Restores of a standby: a digest of the cluster's spec, which decides about the restored settings. */
+    public static final String CLUSTER_DIGEST = "shardwright.dev/standby-terms";
 
     /** Annotation on the first attempt of a promotion: the refresh that has restored the same with success. */
     public static final String CONTINUES = "shardwright.dev/continues";

@@ -31,8 +31,12 @@ public final class StandbyPause {
 
     /** Whether a refresh has begun in this cluster, and no promotion has ended since. */
     public static boolean isHeld(TargetCluster cluster) {
-        return cluster.require(DataApi::standbyMark).isPresent()
-                || cluster.require(DataApi::storedSettings).persistent().containsKey(HOLDS);
+        return isHeld(cluster, cluster.require(DataApi::storedSettings));
+    }
+
+    private static boolean isHeld(TargetCluster cluster, StoredSettings stored) {
+        return stored.persistent().containsKey(HOLDS)
+                || cluster.require(DataApi::standbyMark).isPresent();
     }
 
     /** The features that the last restore has requested. */
@@ -67,7 +71,7 @@ public final class StandbyPause {
 
     /** Starts SLM, sets the values of the snapshot again, and removes the mark. It changes no cluster that is no standby. */
     static void end(TargetCluster cluster, StoredSettings stored) {
-        if (!isHeld(cluster)) {
+        if (!isHeld(cluster, stored)) {
             return;
         }
         cluster.require(api -> api.runSnapshotPolicies(true));

@@ -422,38 +422,30 @@ public interface HttpSnapshots extends SnapshotApi {
 
     @Override
     default Reply<Outcome<Done>> runLifecyclePolicies(boolean run) {
-        return change(
-                Request.confirmed(
-                        SERVER_TIMEOUTS,
-                        es -> run
-                                ? es.ilm().start().acknowledged()
-                                : es.ilm().stop().acknowledged()),
-                400,
-                405);
+        return switchModule(Request.confirmed(
+                SERVER_TIMEOUTS,
+                es -> run ? es.ilm().start().acknowledged() : es.ilm().stop().acknowledged()));
     }
 
     @Override
     default Reply<Outcome<Done>> runSnapshotPolicies(boolean run) {
-        return change(
-                Request.confirmed(
-                        SERVER_TIMEOUTS,
-                        es -> run
-                                ? es.slm().start().acknowledged()
-                                : es.slm().stop().acknowledged()),
-                400,
-                405);
+        return switchModule(Request.confirmed(
+                SERVER_TIMEOUTS,
+                es -> run ? es.slm().start().acknowledged() : es.slm().stop().acknowledged()));
     }
 
     @Override
     default Reply<Outcome<Done>> runWatches(boolean run) {
-        return change(
-                Request.confirmed(
-                        Map.of(),
-                        es -> run
-                                ? es.watcher().start().acknowledged()
-                                : es.watcher().stop().acknowledged()),
-                400,
-                405);
+        return switchModule(Request.confirmed(
+                Map.of(),
+                es -> run
+                        ? es.watcher().start().acknowledged()
+                        : es.watcher().stop().acknowledged()));
+    }
+
+    /** Starts or stops a module. A server without it answers 400 or 405, which counts as done. */
+    private Reply<Outcome<Done>> switchModule(Request<Done> request) {
+        return change(request, 400, 405);
     }
 
     /**

@@ -239,7 +239,7 @@ public final class StandbyRule implements RecoverySteps {
         wanted.setMetadata(new ObjectMetaBuilder(wanted.getMetadata())
                 .withName(name)
                 .addToAnnotations(Restore.STANDBY, stage.name())
-                .addToAnnotations(Restore.TERMS, terms())
+                .addToAnnotations(Restore.CLUSTER_DIGEST, clusterDigest())
                 .addToAnnotations(continued(wanted)
                         .map(refresh ->
                                 Map.of(Restore.CONTINUES, refresh.getMetadata().getName()))
@@ -252,7 +252,7 @@ public final class StandbyRule implements RecoverySteps {
     }
 
     /** A digest of what decides which settings a restore removes: the spec of the nodes, and whether the cluster is a copy. */
-    private String terms() {
+    private String clusterDigest() {
         return Digest.shortOf(List.of(
                 ElasticClusterSpecBuilder.builder(cluster.getSpec())
                         .restoreFrom(null)
@@ -266,7 +266,7 @@ public final class StandbyRule implements RecoverySteps {
         return refreshes
                 .last()
                 .filter(last -> last.getSpec().equals(wanted.getSpec())
-                        && Labels.annotation(last, Restore.TERMS).equals(Optional.of(terms())));
+                        && Labels.annotation(last, Restore.CLUSTER_DIGEST).equals(Optional.of(clusterDigest())));
     }
 
     /** The last refresh, if it has restored all that this attempt of the promotion would restore. */
