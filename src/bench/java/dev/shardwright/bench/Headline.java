@@ -68,61 +68,6 @@ public record Headline(String section, String line, String what) {
             new Headline(ECK, "idle-cpu", "CPU time of the operator in two idle minutes"),
             new Headline(ECK, "memory", "memory of the idle operator"));
 
-    static final List<Headline> OF_MANUAL = List.of(
-            new Headline(ECK, "first-stop", "a changed pod template: time until the first node stops, with the trial"),
-            new Headline(
-                    "fleet-100",
-                    "memory",
-                    "100 green clusters, pods and Elasticsearch simulated: memory of the operator"),
-            new Headline(
-                    "fleet-1000",
-                    "memory",
-                    "1,000 green clusters, pods and Elasticsearch simulated: memory of the operator"),
-            new Headline("fleet-100", "idle-cpu", "100 simulated clusters: CPU time of the operator in an idle minute"),
-            new Headline(
-                    "fleet-1000", "idle-cpu", "1,000 simulated clusters: CPU time of the operator in an idle minute"),
-            new Headline(
-                    "fleet-1000",
-                    "restart-change",
-                    "1,000 simulated clusters after a restart of the operator: time until a change is handled, as a share of the time to read all clusters"),
-            new Headline("start", "ready", "start of the operator until it is ready"),
-            new Headline("start", "handover", "the leader's pod is deleted: time until another replica leads"),
-            new Headline(
-                    "shards",
-                    "restart-cpu",
-                    "restart of 23 simulated nodes with 50,000 shard copies: CPU time of the operator"),
-            new Headline("shards", "memory-peak", "50,000 simulated shard copies: peak memory of the operator"),
-            new Headline("choice", "seconds", "choice among 1,000 snapshots in a shared folder, after a loss"),
-            new Headline("choice", "ratio", "choice among 1,000 snapshots after a loss: time against 100, ratio"),
-            new Headline(
-                    "choice",
-                    "reading-ratio",
-                    "only the reading of 1,000 snapshots, on a warm node: time against 100, ratio"),
-            new Headline("catalog", "heap", "choice among 1,000 simulated snapshots of 3,000 indices: live heap"),
-            new Headline(
-                    "recovery",
-                    "ratio",
-                    "recovery of three nodes with 2 GB: time until the first answer against an empty start and a restore by hand, ratio"),
-            new Headline(
-                    "standby",
-                    "refreshed",
-                    "promotion of a standby with 2 GB that has the last backup: time against a recovery, ratio"),
-            new Headline("standby", "behind", "the same if it must first restore a backup with 1 % of changes, ratio"),
-            new Headline(
-                    "zones",
-                    "ratio",
-                    "restart of 12 simulated data nodes zone by zone: time against one node at a time, ratio"),
-            new Headline("preview", "seconds", "`preview --against` for 100 changed clusters, with the start of Java"),
-            new Headline("content", "seconds", "500 index templates and 500 users: time until all are ready"),
-            new Headline(
-                    "watching",
-                    "all-cpu",
-                    "idle nodes with large mappings: their CPU time with the operator against that without it, ratio"),
-            new Headline(
-                    "watching",
-                    "all-slowest",
-                    "idle nodes with large mappings: their slowest search with the operator against that without it, ratio"));
-
     Optional<Line> in(Report report) {
         return report.part(section).flatMap(part -> part.line(line));
     }

@@ -13,7 +13,7 @@ final class PublishedFiles {
 
     static final Path README = Path.of("README.md");
     static final Path PAGE = Path.of("docs", "performance.md");
-    static final Path ALL_FIGURES = Path.of("dev", "benchmark.md");
+    static final Path FURTHER_FIGURES = Path.of("dev", "benchmark.md");
 
     private PublishedFiles() {}
 
@@ -23,7 +23,7 @@ final class PublishedFiles {
             return Map.of(
                     README, Table.into(Files.readString(README), Table.most(report)),
                     PAGE, Table.into(Files.readString(PAGE), Table.forUsers(report)),
-                    ALL_FIGURES, Table.into(Files.readString(ALL_FIGURES), Table.all(report)));
+                    FURTHER_FIGURES, Table.into(Files.readString(FURTHER_FIGURES), Table.forDevelopers(report)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

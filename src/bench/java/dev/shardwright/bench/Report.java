@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -95,6 +96,11 @@ public record Report(FullRun fullRun, List<Part> parts) {
 
     Report with(FullRun latest) {
         return new Report(latest, parts);
+    }
+
+    Report only(Predicate<String> isSection) {
+        return new Report(
+                fullRun, parts.stream().filter(p -> isSection.test(p.section())).toList());
     }
 
     public Optional<Part> part(String section) {

@@ -2,7 +2,9 @@ package dev.shardwright.bench;
 
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The figures as Markdown tables, which are placed between two markers in a page. */
@@ -10,6 +12,11 @@ final class Table {
     private static final String BEGIN = "<!-- bench -->\n";
     private static final String END = "<!-- /bench -->";
     private static final String TWO_COLUMNS = "| what | figure |\n|---|---|\n";
+    private static final String WITH_GOALS = "| what | figure | goal |\n|---|---|---|\n";
+
+    /** The sections that the manual shows. The page of the benchmark has all others. */
+    private static final Set<String> FOR_USERS =
+            Set.of(Headline.ECK, Headline.RESTARTS, "fleet-100", "fleet-1000", "recovery", "standby");
 
     private Table() {}
 
@@ -38,12 +45,21 @@ final class Table {
         return table.toString();
     }
 
-    /** The figures for users, followed by the machines of the measurements. */
+    /** The sections for users, followed by the machines of the measurements. */
     static String forUsers(Report report) {
+        Report shown = report.only(FOR_USERS::contains);
         String restarts =
                 report.part(Headline.RESTARTS).map(RestartFigures::table).orElse("");
-        return againstEck(report) + restarts + headlines(report) + "\n"
-                + machines(report, Report.Part::machine, Table::name);
+        String others = shown.only(section -> !section.equals(Headline.RESTARTS)).parts().stream()
+                .map(part -> rows(part, line -> !isBesideEck(part, line)))
+                .collect(Collectors.joining());
+        return againstEck(report) + restarts + WITH_GOALS + others + "\n"
+                + machines(shown, Report.Part::machine, Table::name);
+    }
+
+    /** The sections that the manual does not show. */
+    static String forDevelopers(Report report) {
+        return all(report.only(section -> !FOR_USERS.contains(section)));
     }
 
     /** All figures and their goals, followed by the dates, machines and durations of the measurements. */
@@ -54,8 +70,8 @@ final class Table {
                         .formatted(
                                 minutes(report.fullRun().seconds()),
                                 report.fullRun().date());
-        return "| what | figure | goal |\n|---|---|---|\n"
-                + report.parts().stream().map(Table::rows).collect(Collectors.joining())
+        return WITH_GOALS
+                + report.parts().stream().map(part -> rows(part, line -> true)).collect(Collectors.joining())
                 + "\n"
                 + machines(report, part -> part.date() + ", " + part.machine(), Table::nameAndDuration)
                 + fullRun;
@@ -65,13 +81,11 @@ final class Table {
         return Figure.twoDigits(Figure.rounded(seconds / 60.0)) + " min";
     }
 
-    private static String headlines(Report report) {
-        StringBuilder table = new StringBuilder(TWO_COLUMNS);
-        for (Headline headline : Headline.OF_MANUAL) {
-            headline.in(report)
-                    .ifPresent(line -> table.append("| %s | %s |\n".formatted(headline.what(), line.shown())));
-        }
-        return table.toString();
+    private static boolean isBesideEck(Report.Part part, Line line) {
+        String id = line.id().replaceFirst("-(eck|ratio)$", "");
+        return Headline.BESIDE_ECK.stream()
+                .anyMatch(row ->
+                        row.section().equals(part.section()) && row.line().equals(id));
     }
 
     private static String againstEck(Report report) {
@@ -92,18 +106,20 @@ final class Table {
     }
 
     static String shown(Report.Part part, String id) {
-        return part.line(id).map(Line::shown).orElse("");
+        return part.line(id).map(Table::judged).orElse("");
     }
 
-    private static String rows(Report.Part part) {
+    private static String judged(Line line) {
+        return line.shown() + (Boolean.FALSE.equals(line.met()) ? " **not met**" : "");
+    }
+
+    private static String rows(Report.Part part, Predicate<Line> isShown) {
         return "| **" + part.title() + "** | | |\n"
-                + part.lines().stream().map(Table::row).collect(Collectors.joining());
+                + part.lines().stream().filter(isShown).map(Table::row).collect(Collectors.joining());
     }
 
     private static String row(Line line) {
-        String missed = Boolean.FALSE.equals(line.met()) ? " **not met**" : "";
-        return "| %s | %s%s | %s |\n"
-                .formatted(line.what(), line.shown(), missed, line.goal() == null ? "" : line.goal());
+        return "| %s | %s | %s |\n".formatted(line.what(), judged(line), line.goal() == null ? "" : line.goal());
     }
 
     private static String name(Report.Part part) {

@@ -79,8 +79,7 @@ class EckComparisonTest {
         Report report = new Report(List.of(part));
 
         assertThat(Table.all(report)).contains("| pairs of runs | 1 **not met** | 5 |");
-        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK, Headline.OF_MANUAL)
-                        .flatMap(List::stream))
+        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK).flatMap(List::stream))
                 .filteredOn(headline -> headline.section().equals("eck"))
                 .isNotEmpty()
                 .allSatisfy(headline -> assertThat(headline.in(report)).isPresent());

@@ -41,8 +41,7 @@ class PublishedFiguresTest {
     @Test
     @DisplayName("a measured section has every line that a page shows of it")
     void headlinesExist() {
-        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK, Headline.OF_MANUAL)
-                        .flatMap(List::stream))
+        assertThat(Stream.of(Headline.OF_README, Headline.BESIDE_ECK).flatMap(List::stream))
                 .filteredOn(headline -> MEASURED.part(headline.section()).isPresent())
                 .isNotEmpty()
                 .allSatisfy(headline -> assertThat(headline.in(MEASURED)).isPresent());

@@ -128,7 +128,7 @@ class ReportTest {
     }
 
     @Test
-    @DisplayName("nodes that become faster are no gain of the operator, and users see the slowest search too")
+    @DisplayName("nodes that become faster are no gain of the operator, and the slowest search counts too")
     void watchingShowsDriftAndBothRatios() {
         List<Line> lines = WatchingSection.lines(
                 new IdleNodes.Period(12, List.of(20.0)),
@@ -137,7 +137,22 @@ class ReportTest {
         Report report = new Report(List.of(part("watching", "2026-01-01").with(lines)));
 
         assertThat(Table.all(report)).contains("against the other, ratio | 1.5 **not met**");
-        assertThat(Table.forUsers(report)).containsPattern("CPU time.* 1 \\|\n.*slowest search.* 3 \\|");
+        assertThat(Table.all(report)).contains("CPU, ratio | 1 |", "slowest search, ratio | 3 **not met**");
+    }
+
+    @Test
+    @DisplayName("a figure is on one page, and the manual shows missed goals too")
+    void eachFigureIsOnOnePage() {
+        Report report = new Report(List.of(
+                part("eck", "2026-01-01", Line.of("green-ratio", "ratio", 7, "", Goal.atMost(1))),
+                part("recovery", "2026-01-01", Line.of("a", "for users", 1, "s")),
+                part("one", "2026-01-01", Line.of("a", "for developers", 1, "s"))));
+
+        assertThat(Table.forUsers(report))
+                .containsOnlyOnce("| 7 **not met** |")
+                .contains("for users")
+                .doesNotContain("for developers");
+        assertThat(Table.forDevelopers(report)).contains("for developers").doesNotContain("for users", "not met");
     }
 
     @Test

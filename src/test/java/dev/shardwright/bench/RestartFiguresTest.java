@@ -36,8 +36,11 @@ class RestartFiguresTest {
 
     @Test
     void eckHasColumnsOnlyIfItWasMeasured() {
-        assertThat(table(OURS)).contains("status 200 | 7 | 1 |\n").doesNotContain("ECK");
-        assertThat(table(BOTH)).contains("status 200 | 7 | 1 | 4 | 2 |\n", "restarts | 10 | 10 | 6 | 6 |\n");
+        assertThat(table(OURS))
+                .contains("status 200 | 7 **not met** | 1 **not met** |\n")
+                .doesNotContain("ECK");
+        assertThat(table(BOTH))
+                .contains("status 200 | 7 **not met** | 1 **not met** | 4 | 2 |\n", "restarts | 10 | 10 | 6 | 6 |\n");
     }
 
     @Test
