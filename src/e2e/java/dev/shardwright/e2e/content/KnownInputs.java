@@ -112,7 +112,7 @@ final class KnownInputs {
                 .forEach((body, message) -> {
                     apply("indices: {k-1: {" + body + "}}", "NeedsNewIndex");
                     assertThat(content.ready().getMessage())
-                            .contains(message, "reindex")
+                            .contains(message, "copyFrom")
                             .doesNotContain("reopen");
                 });
         assertThat(index("k-1").at("/settings/index/refresh_interval").asText()).isEqualTo("9s");
@@ -317,7 +317,9 @@ final class KnownInputs {
         assertThat(content.ready().getReason())
                 .as("%s: %s", spec, content.ready().getMessage())
                 .isEqualTo(reason);
-        assertThat(content.pass()).as("a second pass").isEmpty();
+        // The pass after the move of an alias records the last writes to the index that it has left.
+        assertThat(content.pass()).as("a second pass").allMatch(write -> write.matches("record .*aliasMoves.*"));
+        assertThat(content.pass()).as("a third pass").isEmpty();
         return writes.stream()
                 .filter(write -> !write.matches("(record|status|event) .*"))
                 .toList();
