@@ -1,6 +1,5 @@
 package dev.shardwright.e2e.migration;
 
-import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
@@ -55,7 +54,7 @@ class PreparedTargetTest {
     }
 
     private static ClusterManifest single(String name) {
-        return ClusterManifest.load("single").named(name).withVersion(AVAILABLE.major(8));
+        return ClusterManifest.load("single").named(name);
     }
 
     private void migrate(String move, String more) {
