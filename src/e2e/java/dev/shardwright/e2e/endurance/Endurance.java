@@ -72,7 +72,7 @@ class Endurance {
     private static void run(Installation shop, LocalKubernetes local, AuditLog audit, Cleanup cleanup) {
         Backups backups = new Backups(shop);
         Mistakes mistakes = new Mistakes(shop);
-        Team team = new Team(shop, mistakes);
+        Team team = new Team(shop, mistakes, new BlockedUpgrade(shop));
         Access access = new Access(shop);
         LastingData lasting = new LastingData(shop, SEED);
         RoundChecks checks = new RoundChecks(shop, backups, team, access, lasting, audit);

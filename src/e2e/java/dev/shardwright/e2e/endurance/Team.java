@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Does what the status of the cluster asks for, where an action of the test explains the request. */
-record Team(Installation shop, Mistakes mistakes) {
+record Team(Installation shop, Mistakes mistakes, BlockedUpgrade upgrade) {
 
     private static final String RETRY = "_cluster/reroute?retry_failed=true";
     private static final Pattern MORE_NODES = Pattern.compile("^True NoRoomForShards.*maxSurge to ([0-9]+)");
@@ -21,7 +21,12 @@ record Team(Installation shop, Mistakes mistakes) {
     /** Returns what is still open. */
     List<String> followStatus() {
         JsonNode cluster = shop.api().cluster();
-        return Stream.of(mistakes.open(), chooseSnapshot(cluster), raiseSurge(cluster), retryShards(cluster))
+        return Stream.of(
+                        mistakes.open(),
+                        upgrade.followStatus(cluster),
+                        chooseSnapshot(cluster),
+                        raiseSurge(cluster),
+                        retryShards(cluster))
                 .flatMap(List::stream)
                 .toList();
     }
