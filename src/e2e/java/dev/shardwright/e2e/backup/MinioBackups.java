@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * One node with a repository in MinIO, and an old index with 100 documents.
@@ -91,8 +92,11 @@ record MinioBackups(TestNamespace namespace, S3Server minio, Resources resources
         elastic().index(name, 1_500, number -> "{\"id\": \"" + UUID.randomUUID() + "\"}");
     }
 
+    /** The indices of users, and the hidden copies that the operator makes of them. */
     List<String> indices() {
-        return elastic().get("/_cat/indices/*,-.*?format=json").findValuesAsText("index");
+        return Stream.of("*,-.*?format=json", ".shardwright.*?expand_wildcards=all&format=json")
+                .flatMap(query -> elastic().get("/_cat/indices/" + query).findValuesAsText("index").stream())
+                .toList();
     }
 
     /** All have one client, so a further one restarts no node. */
