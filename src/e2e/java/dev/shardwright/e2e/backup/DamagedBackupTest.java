@@ -70,7 +70,7 @@ class DamagedBackupTest {
         resources.await(SnapshotRepository.class, "damaged", "Trusted", "False", "SnapshotsInDoubt", SOON);
         backups.run();
         backups.run();
-        backups.deleteOldIndices("");
+        backups.deleteOldIndices("proof: false");
         backups.assertKeptBecause("are in doubt");
         assertThat(backups.restore("latest", "repositoryRef: {name: damaged}, snapshot: _latest"))
                 .contains("SnapshotsInDoubt");
@@ -114,7 +114,8 @@ class DamagedBackupTest {
         assertThat(backups.restore(
                         "try", "rename: {pattern: (.+), replacement: try-$1}, snapshotRef: {name: " + run + "}"))
                 .contains("Succeeded=False");
-        backups.deleteOldIndices("");
+        // A proof would find the damage by itself.
+        backups.deleteOldIndices("proof: false");
 
         backups.assertKeptBecause("are in doubt");
         backups.resources().await(SnapshotSchedule.class, "often", "Stalled", "True", "SnapshotsInDoubt", SOON);
