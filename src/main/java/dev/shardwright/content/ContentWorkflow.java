@@ -104,12 +104,13 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             new SynonymWriter(cluster).takeBackUnfinished(owners.own());
         }
         Observed observed = reader.read(declared, owners.own(), fileRoles, references.copies(run.resource()));
-        ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING);
+        ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING)
+                .withEdits(declared, observed);
         CopyMigrations copies = new CopyMigrations(run.resource(), declared, owners, observed.indices());
         copies.surplus().forEach(copy -> references.endCopy(run.resource(), copy));
         if (spec().dryRun()) {
             copies.missing(plan).forEach(copy -> references.beginCopy(run.resource(), copy));
-            run.write(report().dryRun(declared, access.warn(plan.withEdits(declared, observed))));
+            run.write(report().dryRun(declared, access.warn(plan)));
             run.repeatAfter(DRIFT);
             return;
         }
@@ -127,7 +128,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         if (wait.isEmpty()) {
             missing.forEach(copy -> references.beginCopy(run.resource(), copy));
         }
-        run.write(report().result(declared, access.warn(plan.withEdits(declared, observed)), wait));
+        run.write(report().result(declared, access.warn(plan), wait));
         run.repeatAfter(pause(plan));
     }
 
@@ -167,7 +168,8 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         Observed after = reader.reread(changed, declared, plan.record(), observed);
         ContentPlan rest = ContentPlan.of(
                         declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
-                .withFailures(writer.failures());
+                .withFailures(writer.failures())
+                .withEdits(declared, after);
         return SynonymRule.remembering(writer.synonyms().refusals(), rest, declared, after);
     }
 

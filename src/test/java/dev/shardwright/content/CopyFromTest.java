@@ -368,6 +368,20 @@ class CopyFromTest {
         assertThat(world.state()).contains("CannotCopy", "No room");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"max_result_window: 5", "blocks.write: true", "refresh_interval: null", "priority: 3"})
+    void printedDefinitionHasTheOtherChangesOfItsPass(String setting) {
+        index("goods-1").set("index.refresh_interval", "9s");
+        world.edit(indices("goods-1: {settings: {number_of_shards: 2, %s}}".formatted(setting)))
+                .runOnce();
+        String first = world.status().problems().getFirst().edit();
+
+        world.settle();
+
+        assertThat(world.problems()).containsExactly("NeedsNewIndex indices/goods-1");
+        assertThat(world.status().problems().getFirst().edit()).isEqualTo(first);
+    }
+
     @Test
     void changeThatNeedsANewIndexPrintsTheWholeDefinition() {
         index("goods-1").mappings.withObject("/properties/sku").put("type", "keyword");
