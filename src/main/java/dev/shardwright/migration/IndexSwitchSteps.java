@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.migration.documents.IndexSwitch;
+import dev.shardwright.snapshot.steps.CompleteSearches;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,6 +51,7 @@ final class IndexSwitchSteps {
             if (reopens(MigrationReason.ClusterChanging, indices.runningSnapshot())) {
                 return;
             }
+            new CompleteSearches(indices.cluster()).begin();
             keepOldDocuments(indices);
         }
         if (reopensAfterChange()) {

@@ -2,16 +2,20 @@ package dev.shardwright.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +86,7 @@ class IndexReplacementTest {
         assertThat(index("goods-2").isWritable()).isTrue();
         assertThat(index("goods-2").settings).doesNotContainKeys(CopyMarkers.COPY_FROM, "index.refresh_interval");
         assertThat(index("goods-2").documents.keySet()).isEqualTo(confirmed);
+        assertThat(world.source.transientSettings).isEmpty();
         world.assertNothingIsLeft();
     }
 
@@ -137,13 +142,15 @@ class IndexReplacementTest {
         assertSwitched();
     }
 
-    @Test
-    void deletionAfterAnyRequestLeavesTheApplicationOnOneWritableIndex() {
-        int requests = declare(1, DEFINITION).run(60).operator.requests;
+    @ParameterizedTest
+    @ValueSource(strings = {"goods", "goods-1"})
+    void deletionAfterAnyRequestLeavesTheApplicationOnOneWritableIndex(String name) {
+        String definition = DEFINITION.replace("goods:", name + ":");
+        int requests = declare(1, definition).run(60).operator.requests;
         Set<String> ends = new TreeSet<>();
         for (int number = 1; number < requests + 60; number += 2) {
             confirmed.retainAll(Set.of("1", "2", "3"));
-            declare(1, DEFINITION);
+            declare(1, definition);
             keepUsing("goods");
             AtomicInteger left = new AtomicInteger(number);
             world.operator.outcomes = receiver -> {
@@ -160,6 +167,7 @@ class IndexReplacementTest {
                     .as("after request %d: %s", number, world.status())
                     .isTrue();
             assertThat(used.settings).doesNotContainKeys(CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO);
+            assertThat(world.source.transientSettings).isEmpty();
             ends.add(used.name);
         }
         assertThat(ends).containsExactly("goods-1", "goods-2");
@@ -197,6 +205,19 @@ class IndexReplacementTest {
                 .filteredOn(index -> CopyName.KEPT.isOf(index.name))
                 .singleElement()
                 .satisfies(kept -> assertThat(kept.documents).isEqualTo(old.documents));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"goods-1, swap, false", "goods, moveAliases,"})
+    void partialResultsAreOffOnlyIfTheSwitchDeletesTheOldIndex(String name, String request, String value) {
+        List<JsonNode> values = new ArrayList<>();
+        declare(1, DEFINITION.replace("goods:", name + ":"))
+                .operator
+                .before(request, () -> values.add(world.source.transientSettings.get(PartialResults.SEARCH)));
+        world.run(60);
+
+        assertSwitched();
+        assertThat(values).containsExactly(TextNode.valueOf(value));
     }
 
     @Test

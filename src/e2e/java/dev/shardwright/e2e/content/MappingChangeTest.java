@@ -169,7 +169,9 @@ class MappingChangeTest {
                 "PUT",
                 "/_snapshot/middle",
                 "{\"type\": \"fs\", \"settings\": {\"location\": \"" + SharedFolder.PATH + "/middle\"}}");
-        elastic.send("PUT", "/stock", "{\"mappings\": {\"properties\": {\"price\": {\"type\": \"keyword\"}}}}");
+        // With several shards, a search can lose some of them when the index is deleted.
+        elastic.send("PUT", "/stock", """
+                {"settings": {"number_of_shards": 3}, "mappings": {"properties": {"price": {"type": "keyword"}}}}""");
         elastic.index(
                 "stock", 20, id -> "{\"kind\": \"stable\", \"name\": \"Red Chair\", \"price\": %d}".formatted(id));
         String lacking = "stock-2: {copyFrom: stock, mappings: {properties: {price: {type: long}}}}";
@@ -198,6 +200,8 @@ class MappingChangeTest {
             application.assertNoWriteHasFailed();
         }
         assertThat(holders("stock")).containsExactly("stock-2");
+        assertThat(elastic.get("/_cluster/settings").get("transient").toString())
+                .doesNotContain("partial_results");
         assertThat(elastic.get("/.shardwright.kept.*/_count?expand_wildcards=all&q=kind:stable")
                         .path("count")
                         .asInt())

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * An application that creates, updates, deletes and searches products through one name. It repeats a write as the manual
- * advises, and never a search.
+ * advises, and a search only if the name is that of an index, which the switch deletes.
  */
 final class ProductsClient implements AutoCloseable {
     /** These products never change, so each search must find exactly them. */
@@ -32,6 +32,7 @@ final class ProductsClient implements AutoCloseable {
 
     private final Cluster cluster;
     private final String name;
+    private final boolean usesIndexName;
     private final Map<String, Integer> confirmed = new TreeMap<>();
     private final List<String> failedWrites = new CopyOnWriteArrayList<>();
     private final List<String> wrongSearches = new CopyOnWriteArrayList<>();
@@ -47,6 +48,7 @@ final class ProductsClient implements AutoCloseable {
         this.name = name;
         cluster.elastic().index(name, STABLE, id -> "{\"kind\": \"stable\", \"name\": \"Red Chair\", \"price\": %d}"
                 .formatted(id));
+        usesIndexName = cluster.elastic().get("/" + name + "/_alias").has(name);
         writes = cluster.keptOpen();
         searches = cluster.keptOpen();
         String pod = Pods.name(cluster.pods().getFirst());
@@ -93,14 +95,23 @@ final class ProductsClient implements AutoCloseable {
     }
 
     private void search(String pod) {
-        try {
-            JsonNode answer = searches.get(pod, "/" + name + "/_search?size=0&track_total_hits=true&q=kind:stable");
-            if (answer.at("/hits/total/value").asInt() != STABLE
-                    || answer.at("/_shards/failed").asInt() != 0) {
-                wrongSearches.add(answer.toString());
+        for (int retries = 0; ; retries++) {
+            try {
+                JsonNode answer = searches.get(pod, "/" + name + "/_search?size=0&track_total_hits=true&q=kind:stable");
+                if (answer.at("/hits/total/value").asInt() != STABLE
+                        || answer.at("/_shards/failed").asInt() != 0) {
+                    wrongSearches.add(answer.toString());
+                }
+                return;
+            } catch (RuntimeException e) {
+                if (retries == RETRIES
+                        || !usesIndexName
+                        || !String.valueOf(e.getMessage()).contains("search_phase_execution_exception")) {
+                    wrongSearches.add(e.toString());
+                    return;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos() << retries);
             }
-        } catch (RuntimeException e) {
-            wrongSearches.add(e.toString());
         }
     }
 

@@ -28,6 +28,7 @@ import dev.shardwright.migration.documents.plan.NewIndexBody;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.replace.SwapRule;
+import dev.shardwright.snapshot.steps.CompleteSearches;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -144,6 +145,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
     }
 
     private void takeBack(Map<String, IndexDetails> all, Map<String, Optional<String>> more) {
+        new CompleteSearches(cluster).end();
         IndexDetails old = all.get(old());
         // An old index that is hidden and has no alias was replaced, and keeps its block.
         if (old == null
@@ -257,6 +259,9 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
             return;
         }
         IndexDetails old = all.get(old());
+        if (old == null) {
+            new CompleteSearches(cluster).end();
+        }
         if (copy.settings().containsKey(CopyMarkers.COPY_FROM)) {
             Map<String, Optional<String>> settings = body().afterSwitch();
             if (old != null) {

@@ -32,6 +32,7 @@ import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
 import dev.shardwright.snapshot.restore.plan.replace.ReplaceCheck;
 import dev.shardwright.snapshot.restore.plan.replace.StandInAliases;
 import dev.shardwright.snapshot.restore.plan.replace.SwapRule;
+import dev.shardwright.snapshot.steps.CompleteSearches;
 import dev.shardwright.snapshot.verification.CountIndex;
 import dev.shardwright.snapshot.verification.Counted;
 import java.time.Duration;
@@ -138,6 +139,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 open(place);
             }
         }
+        new CompleteSearches(cluster()).end();
         if (!waits.isEmpty()) {
             throw waits.getFirst();
         }
@@ -398,6 +400,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     private void swap(List<Place> places) {
         requireNoLateSnapshot();
+        new CompleteSearches(cluster()).begin();
         places.forEach(this::tryClone);
         ParkedAliases.Returning returning = parked().returning();
         returning.warnings().forEach(this::warn);
@@ -471,6 +474,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         if (!await(place.name(), SwapRule::hasAllPrimaries, "starting the shards of the new index " + place.name())) {
             return Optional.of(offline(place));
         }
+        new CompleteSearches(cluster()).begin();
         List<NewAlias> aliases = aliases(restored, place.name());
         List<SwapRule.Seen> seen = see(restored, place.name());
         Optional<String> difference = SwapRule.difference(seen.get(0), seen.get(1));

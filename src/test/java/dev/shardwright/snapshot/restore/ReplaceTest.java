@@ -3,12 +3,15 @@ package dev.shardwright.snapshot.restore;
 import static dev.shardwright.snapshot.restore.ReplaceWorld.REPLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.backup.plan.ReplacementWaitRule;
@@ -25,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What conflict: Replace does when other clients, or the cluster, get in its way. */
@@ -56,6 +60,42 @@ class ReplaceTest {
                 .endsWith("'{\"index.lifecycle.name\":\"logs-30d\"}' -n ns")
                 .doesNotContain(".shardwright.replace.");
         assertThat(world.cluster.indices.get(copy).details().replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void noSearchIsPartialWhileAnIndexIsDeleted() {
+        List<JsonNode> values = new ArrayList<>();
+        world.operator.before("swap", () -> values.add(world.cluster.transientSettings.get(PartialResults.SEARCH)));
+
+        end(world, "Verified");
+
+        assertThat(values).hasSize(3).containsOnly(TextNode.valueOf("false"));
+        world.assertReplaced("undisturbed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"persistent, true", "persistent, false", "transient, true", "transient, false"})
+    void aValueOfAUserForPartialResultsStays(String section, String value) {
+        Map<String, JsonNode> own = Map.of(PartialResults.SEARCH, TextNode.valueOf(value));
+        boolean isTransient = section.equals("transient");
+        (isTransient ? world.cluster.transientSettings : world.cluster.persistentSettings).putAll(own);
+        Runnable isUnchanged =
+                () -> assertThat(world.cluster.transientSettings).isEqualTo(isTransient ? own : Map.of());
+        world.operator.before("swap", isUnchanged);
+
+        end(world, "Verified");
+
+        isUnchanged.run();
+    }
+
+    @Test
+    void partialResultsThatAUserAllowsMeanwhileStayAllowed() {
+        Map<String, JsonNode> own = Map.of(PartialResults.SEARCH, TextNode.valueOf("true"));
+        world.onceBefore("swap", () -> world.cluster.transientSettings.putAll(own));
+
+        end(world, "Verified");
+
+        assertThat(world.cluster.transientSettings).isEqualTo(own);
     }
 
     @Test

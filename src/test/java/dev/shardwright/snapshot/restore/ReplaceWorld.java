@@ -170,6 +170,7 @@ final class ReplaceWorld extends RestoreWorld {
     void assertTidy(String story) {
         assertNothingLost(story);
         assertThat(cluster.reservations).as(story).isEmpty();
+        assertThat(cluster.transientSettings).as(story).isEmpty();
         assertThat(cluster.violations).as(story).isEmpty();
         assertThat(cluster.indices.size())
                 .as("%s: %s", story, cluster.indices.keySet())
