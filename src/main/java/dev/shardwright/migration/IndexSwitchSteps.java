@@ -5,7 +5,6 @@ import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.migration.documents.IndexSwitch;
-import dev.shardwright.snapshot.steps.CompleteSearches;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -51,7 +50,7 @@ final class IndexSwitchSteps {
             if (reopens(MigrationReason.ClusterChanging, indices.runningSnapshot())) {
                 return;
             }
-            new CompleteSearches(indices.cluster()).begin();
+            indices.searches().begin();
             keepOldDocuments(indices);
         }
         if (reopensAfterChange()) {

@@ -221,6 +221,19 @@ class IndexReplacementTest {
     }
 
     @Test
+    void partialResultsStayOffForAnotherSwap() {
+        Map<String, JsonNode> other = Map.of(
+                PartialResults.SEARCH,
+                TextNode.valueOf("false"),
+                "cluster.metadata.shardwright_swap",
+                TextNode.valueOf("orders-2"));
+        declare(1, DEFINITION).source.transientSettings.putAll(other);
+
+        assertThat(world.run(60).result()).startsWith("True Switched");
+        assertThat(world.source.transientSettings).isEqualTo(other);
+    }
+
+    @Test
     void aliasPipelineAndPolicyOfATemplateWaitForTheSwitch() {
         declare(1, DEFINITION).sourceLayouts.ofTemplates = FakeContent.json("""
                 settings: {index: {default_pipeline: clean, lifecycle: {name: month}, codec: best_compression}}

@@ -145,7 +145,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
     }
 
     private void takeBack(Map<String, IndexDetails> all, Map<String, Optional<String>> more) {
-        new CompleteSearches(cluster).end();
+        searches().end();
         IndexDetails old = all.get(old());
         // An old index that is hidden and has no alias was replaced, and keeps its block.
         if (old == null
@@ -173,6 +173,10 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
         if (!settings.isEmpty()) {
             cluster.require(api -> api.putSettings(name(), settings));
         }
+    }
+
+    public CompleteSearches searches() {
+        return new CompleteSearches(cluster, name());
     }
 
     public boolean takesOldName() {
@@ -252,6 +256,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
 
     /** Hides the old index, and then shows the new one. The old one loses its policy, which could delete it. */
     public void finish() {
+        searches().end();
         Map<String, IndexDetails> all = all();
         IndexDetails copy = all.get(name());
         String marker = CopyMarkers.switchedAlias(name());
@@ -259,9 +264,6 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
             return;
         }
         IndexDetails old = all.get(old());
-        if (old == null) {
-            new CompleteSearches(cluster).end();
-        }
         if (copy.settings().containsKey(CopyMarkers.COPY_FROM)) {
             Map<String, Optional<String>> settings = body().afterSwitch();
             if (old != null) {

@@ -114,7 +114,17 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 "the names could not be reserved, for example because another Restore replaces the same index");
         places.forEach(this::startCopy);
         places.forEach(this::awaitCopy);
-        swap(places);
+        try {
+            swap(places);
+        } catch (WaitingException e) {
+            // A snapshot can take hours, and searches of a red or new index would fail meanwhile.
+            searches().end();
+            throw e;
+        }
+    }
+
+    private CompleteSearches searches() {
+        return new CompleteSearches(cluster(), replacement.label());
     }
 
     /**
@@ -139,7 +149,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 open(place);
             }
         }
-        new CompleteSearches(cluster()).end();
+        searches().end();
         if (!waits.isEmpty()) {
             throw waits.getFirst();
         }
@@ -400,7 +410,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     private void swap(List<Place> places) {
         requireNoLateSnapshot();
-        new CompleteSearches(cluster()).begin();
+        searches().begin();
         places.forEach(this::tryClone);
         ParkedAliases.Returning returning = parked().returning();
         returning.warnings().forEach(this::warn);
@@ -474,7 +484,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         if (!await(place.name(), SwapRule::hasAllPrimaries, "starting the shards of the new index " + place.name())) {
             return Optional.of(offline(place));
         }
-        new CompleteSearches(cluster()).begin();
+        searches().begin();
         List<NewAlias> aliases = aliases(restored, place.name());
         List<SwapRule.Seen> seen = see(restored, place.name());
         Optional<String> difference = SwapRule.difference(seen.get(0), seen.get(1));

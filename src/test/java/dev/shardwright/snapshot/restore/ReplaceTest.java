@@ -11,6 +11,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
 import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
@@ -86,6 +87,36 @@ class ReplaceTest {
         end(world, "Verified");
 
         isUnchanged.run();
+    }
+
+    @Test
+    void partialResultsAreAllowedWhileTheSwapWaits() {
+        List<Integer> settings = new ArrayList<>();
+        ReplaceWorld refused = new ReplaceWorld(
+                new ReplaceWorld.Changeable() {
+                    @Override
+                    public Reply<Outcome<Done>> swap(List<String> deleted, List<NewAlias> added) {
+                        return settings.size() > 1
+                                ? super.swap(deleted, added)
+                                : refused(400, "snapshot_in_progress_exception", "Cannot delete indices");
+                    }
+                },
+                REPLACE);
+        refused.operator.before("reserveNames", () -> settings.add(refused.cluster.transientSettings.size()));
+
+        end(refused, "Verified");
+
+        assertThat(settings).containsExactly(0, 0);
+    }
+
+    @Test
+    void whatAnotherSwapHasLeftIsTakenOver() {
+        world.cluster.transientSettings.put(PartialResults.SEARCH, TextNode.valueOf("false"));
+        world.cluster.transientSettings.put("cluster.metadata.shardwright_swap", TextNode.valueOf("gone"));
+
+        end(world, "Verified");
+
+        world.assertReplaced("taken over");
     }
 
     @Test
