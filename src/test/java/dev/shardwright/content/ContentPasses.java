@@ -106,6 +106,10 @@ public final class ContentPasses extends SimulatedResource<ClusterContent, Clust
         for (int passes = 1; passes < MOST_PASSES && isUnderWay(); passes++) {
             all.addAll(pass());
         }
+        if (records.values().stream().anyMatch(record -> record.contains("\"settled\":false"))) {
+            // The pass after the move of an alias records the last writes to the index that it has left.
+            all.addAll(pass());
+        }
         return all;
     }
 

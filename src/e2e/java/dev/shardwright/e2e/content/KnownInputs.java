@@ -317,9 +317,7 @@ final class KnownInputs {
         assertThat(content.ready().getReason())
                 .as("%s: %s", spec, content.ready().getMessage())
                 .isEqualTo(reason);
-        // The pass after the move of an alias records the last writes to the index that it has left.
-        assertThat(content.pass()).as("a second pass").allMatch(write -> write.matches("record .*aliasMoves.*"));
-        assertThat(content.pass()).as("a third pass").isEmpty();
+        assertThat(content.pass()).as("a second pass").isEmpty();
         return writes.stream()
                 .filter(write -> !write.matches("(record|status|event) .*"))
                 .toList();

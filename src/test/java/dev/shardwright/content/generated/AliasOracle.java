@@ -24,7 +24,7 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
     }
 
     /** Whether the index has its declared aliases, or has lost them to an index of others with a warning. */
-    boolean areInEffect(String index, boolean hasShards, boolean hasOtherProblem) {
+    boolean areInEffect(String index, boolean hasOtherProblem) {
         List<String> problems = Story.reasons(status.problems(), "indices/" + index);
         boolean areAll = true;
         for (Map.Entry<String, JsonNode> alias :
@@ -41,9 +41,8 @@ record AliasOracle(JsonNode specBefore, JsonNode spec, JsonNode before, JsonNode
         }
         if (!areAll) {
             boolean waits = problems.contains("DependencyNotApplied")
-                    && (!hasShards
-                            || status.problems().stream()
-                                    .anyMatch(problem -> !problem.reason().equals("DependencyNotApplied")));
+                    && status.problems().stream()
+                            .anyMatch(problem -> !problem.reason().equals("DependencyNotApplied"));
             boolean needsAbsentIndex =
                     spec.propertyStream().anyMatch(other -> !after.has(other.getKey())) && !problems.isEmpty();
             assertThat(waits

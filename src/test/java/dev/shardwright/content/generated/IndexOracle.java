@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 /** Judges the indices of a story after a step. */
 final class IndexOracle {
     private final Server server;
-    private final boolean hasShards;
     private final Set<String> deleted;
     private final MappingOracle mappings;
     private final Map<String, JsonNode> defaults = new HashMap<>();
@@ -25,9 +24,8 @@ final class IndexOracle {
     private final Set<List<Object>> refused = new HashSet<>();
 
     /** @param deleted the indices that others have deleted while they were declared */
-    IndexOracle(Server server, boolean hasShards, Set<String> deleted) {
+    IndexOracle(Server server, Set<String> deleted) {
         this.server = server;
-        this.hasShards = hasShards;
         this.deleted = deleted;
         this.mappings = new MappingOracle(server);
     }
@@ -53,8 +51,7 @@ final class IndexOracle {
             JsonNode old = before.has(name) ? before.get(name) : index.getValue();
             boolean hasMappings = hasMappings(name, spec.path(name).path("mappings"), old, index.getValue());
             boolean hasSettings = hasSettings(name, spec.path(name).path("settings"), old, index.getValue());
-            boolean isInEffect =
-                    aliases.areInEffect(name, hasShards, !hasMappings || !hasSettings) && hasMappings && hasSettings;
+            boolean isInEffect = aliases.areInEffect(name, !hasMappings || !hasSettings) && hasMappings && hasSettings;
             List<String> problems = Story.reasons(status.problems(), "indices/" + name);
             assertThat(problems.isEmpty())
                     .as("no problem of %s in %s", name, after)

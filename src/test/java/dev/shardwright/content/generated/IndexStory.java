@@ -15,9 +15,6 @@ final class IndexStory extends Story {
     private static final List<String> NAMES = List.of("g-000001", "g-next");
     private static final String TEMPLATE = "/_index_template/generated";
 
-    /** Most stories need no shard, which is much faster. */
-    private final boolean hasShards;
-
     private final Set<String> deleted = new HashSet<>();
     private final IndexOracle oracle;
     private JsonNode before;
@@ -26,8 +23,7 @@ final class IndexStory extends Story {
 
     IndexStory(Server server, Vocabulary words) {
         super(server, words);
-        hasShards = !server.isReal() || words.chance(35);
-        oracle = new IndexOracle(server, hasShards, deleted);
+        oracle = new IndexOracle(server, deleted);
     }
 
     @Override
@@ -35,9 +31,6 @@ final class IndexStory extends Story {
         if (server.isReal()) {
             ObjectNode template = Server.json("{index_patterns: [g-*], template: {mappings: {properties:"
                     + " {all: {type: text}, other: {type: keyword}}}, settings: {number_of_replicas: 0}}}");
-            if (!hasShards) {
-                template.withObject("/template/settings").put("routing.allocation.enable", "none");
-            }
             ObjectNode more = template.deepCopy();
             for (int changes = words.below(6); changes > 0; changes--) {
                 words.changeMappings(more.withObject("/template/mappings"));
@@ -47,7 +40,7 @@ final class IndexStory extends Story {
                     .isTrue();
         }
         if (words.chance(50)) {
-            other("PUT", "/" + NAMES.getFirst() + "?wait_for_active_shards=0", body(words.below(8)));
+            other("PUT", "/" + NAMES.getFirst(), body(words.below(8)));
         }
     }
 
@@ -68,7 +61,7 @@ final class IndexStory extends Story {
             retreat();
         } else if (indices.isEmpty() || kind < 6) {
             declare(indices, indices.isEmpty() ? NAMES.getFirst() : words.oneOf(NAMES));
-        } else if (kind < 13 && hasShards) {
+        } else if (kind < 13) {
             moveAliases(indices);
         } else if (kind < 62) {
             words.changeIndex(indices.withObjectProperty(words.keyOf(indices)));
@@ -121,10 +114,10 @@ final class IndexStory extends Story {
                 deleted.add(index);
             }
         } else if (kind < 12) {
-            other("POST", "/" + alias + "/_rollover?wait_for_active_shards=0", null);
+            other("POST", "/" + alias + "/_rollover", null);
         } else if (kind < 20) {
             other("DELETE", "/" + index + "/_alias/" + alias, null);
-        } else if (kind < 45 && server.isReal() && hasShards && before.has(index)) {
+        } else if (kind < 45 && server.isReal() && before.has(index)) {
             other("POST", "/" + index + "/_doc?routing=1&timeout=5s", words.valueOf(words.words("/documents")));
         } else {
             changeParts(index, body(1));
