@@ -11,10 +11,10 @@ import dev.shardwright.bench.eck.EckFigures;
 import dev.shardwright.bench.eck.EckFigures.Run;
 import dev.shardwright.bench.eck.EckProgram;
 import dev.shardwright.e2e.harness.clients.Requests;
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -95,8 +95,7 @@ class EckComparisonTest {
         assertThat(EckProgram.namedIn(Map.of("BENCH_ECK", ""))).isEmpty();
         assertThatThrownBy(() -> EckProgram.namedIn(environment)).hasMessageContaining("is not an executable file");
 
-        Files.writeString(program, "#!/bin/sh\necho 'elastic-operator version 3.6.0+1a2b'\n");
-        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        ExecutableFile.write(program, "#!/bin/sh\necho 'elastic-operator version 3.6.0+1a2b'\n");
         assertThatThrownBy(() -> EckProgram.namedIn(environment)).hasMessageStartingWith("BENCH_ECK_CRDS:");
 
         Files.createFile(folder.resolve("crds.yaml"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.base.util.Json;
+import dev.shardwright.fakes.ExecutableFile;
 import dev.shardwright.scripts.ScriptRunner.Result;
 import java.io.File;
 import java.io.IOException;
@@ -48,8 +49,12 @@ class ReleaseTest {
             plugin.filter(Files::isRegularFile).forEach(file -> files.add(file.toString()));
         }
         for (String file : files) {
-            Files.createDirectories(work.resolve(file).getParent());
-            Files.copy(Path.of(file), work.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+            if (Files.isExecutable(Path.of(file))) {
+                ExecutableFile.copy(Path.of(file), work.resolve(file));
+            } else {
+                Files.createDirectories(work.resolve(file).getParent());
+                Files.copy(Path.of(file), work.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+            }
         }
         edit(POM, "<version>.*</version>", "<version>7.8.9</version>");
         edit(BASE, "newTag: .*", "newTag: 7.8.9");

@@ -2,10 +2,10 @@ package dev.shardwright.scripts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,6 @@ public final class ScriptRunner {
             "E2E_ELASTICSEARCH_ARCHIVE",
             "MAKEFLAGS",
             "MAKELEVEL");
-
-    /** A process that starts while a script is written inherits the open file, and Linux then does not run the script. */
-    private static final Object WRITE_OR_START = new Object();
 
     private final Path work;
     private final Map<String, String> environment = new HashMap<>();
@@ -76,12 +73,7 @@ public final class ScriptRunner {
     }
 
     public Path script(String name, String text) throws IOException {
-        Path file = work.resolve(name);
-        Files.createDirectories(file.getParent());
-        synchronized (WRITE_OR_START) {
-            Files.writeString(file, "#!/bin/sh\n" + text);
-        }
-        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return ExecutableFile.write(work.resolve(name), "#!/bin/sh\n" + text);
     }
 
     /** Runs commands after loading these files of dev/, as a script there does. */
@@ -97,10 +89,7 @@ public final class ScriptRunner {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(REMOVED);
         builder.environment().putAll(environment);
-        Process process;
-        synchronized (WRITE_OR_START) {
-            process = builder.start();
-        }
+        Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         System.out.println(output);
         return new Result(process.waitFor(), output);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.argocd.ArgoCd;
+import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,14 +125,13 @@ class ArgoCdSyncTest extends OperatorTest {
                     target.resolve("other.yaml"),
                     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other-" + name + "}\n");
         }
-        Path kustomize = Files.writeString(folder.resolve("kustomize"), """
+        ExecutableFile.write(folder.resolve("kustomize"), """
                 #!/bin/sh
                 # Argo CD calls kustomize, and kubectl contains it.
                 [ "$1" = version ] && echo v5.7.1 && exit
                 shift
                 exec kubectl kustomize "$@"
                 """);
-        assertThat(kustomize.toFile().setExecutable(true)).isTrue();
         Files.createSymbolicLink(folder.resolve("helm"), KubeBinaries.versioned("helm-v3"));
         git("init", "-q", "-b", "main");
         git("config", "user.email", "test@example.org");

@@ -1,11 +1,11 @@
 package dev.shardwright.apiserver.plugin;
 
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -38,7 +38,7 @@ public final class BuiltPlugin {
 
     private static Path install(Path folder) throws IOException {
         for (String script : List.of("kubectl-shardwright", "kubectl_complete-shardwright")) {
-            Files.copy(Path.of("deploy/plugin", script), folder.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+            ExecutableFile.copy(Path.of("deploy/plugin", script), folder.resolve(script));
         }
         Path java = Files.createDirectories(folder.resolve("runtime/bin")).resolve("java");
         Files.createSymbolicLink(java, Path.of(System.getProperty("java.home"), "bin", "java"));

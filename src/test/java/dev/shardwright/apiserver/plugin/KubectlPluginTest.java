@@ -14,6 +14,7 @@ import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -530,8 +531,7 @@ class KubectlPluginTest {
                                 "mkfifo", folder.resolve("browser").toString()))
                         .exitCode())
                 .isZero();
-        Path browser = Files.writeString(folder.resolve("xdg-open"), "#!/bin/sh\necho \"$1\" | cat - \"$1\" >browser");
-        assertThat(browser.toFile().setExecutable(true)).isTrue();
+        ExecutableFile.write(folder.resolve("xdg-open"), "#!/bin/sh\necho \"$1\" | cat - \"$1\" >browser");
         create(CLUSTER.formatted("es"));
         ProcessBuilder console = server.pluginCommand(folder, "shardwright", "console", "es", "-n", namespace);
         console.environment().put("DISPLAY", ":0");
@@ -800,8 +800,7 @@ class KubectlPluginTest {
 
     /** The plugin runs this program in place of kubectl. */
     private void useKubectl(String script) throws IOException {
-        Path kubectl = Files.writeString(folder.resolve("kubectl"), script);
-        assertThat(kubectl.toFile().setExecutable(true)).isTrue();
+        ExecutableFile.write(folder.resolve("kubectl"), script);
     }
 
     private void create(String yaml) {

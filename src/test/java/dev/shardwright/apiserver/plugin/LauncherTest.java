@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.cli.command.PluginMain;
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,16 +29,12 @@ class LauncherTest {
     @BeforeEach
     void unpack() throws IOException {
         home = Files.createDirectories(folder.resolve("my plugins/shardwright")).toRealPath();
-        Files.copy(
-                Path.of("deploy/plugin/kubectl-shardwright"),
-                home.resolve("kubectl-shardwright"),
-                StandardCopyOption.COPY_ATTRIBUTES);
+        ExecutableFile.copy(Path.of("deploy/plugin/kubectl-shardwright"), home.resolve("kubectl-shardwright"));
         Files.setLastModifiedTime(
                 Files.createFile(home.resolve("shardwright.jar")),
                 FileTime.from(Instant.now().minusSeconds(60)));
         Files.writeString(Files.createDirectory(home.resolve("training")).resolve("build-id"), "1-2\n");
-        Path java = Files.writeString(
-                Files.createDirectories(home.resolve("runtime/bin")).resolve("java"), """
+        ExecutableFile.write(home.resolve("runtime/bin/java"), """
                 #!/bin/sh
                 for word; do
                     case $word in -XX:AOTCacheOutput=*) echo >>trainings && : >"${word#*=}" && exit ;; esac
@@ -47,7 +43,6 @@ class LauncherTest {
                 printf '[%s]' "$@"
                 exit 3
                 """);
-        assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.createSymbolicLink(folder.resolve("relative"), Path.of("my plugins/shardwright/kubectl-shardwright"));
         Files.createSymbolicLink(
                 folder.resolve("kubectl-shardwright"), folder.toRealPath().resolve("relative"));

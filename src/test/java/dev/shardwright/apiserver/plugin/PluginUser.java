@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,9 +112,8 @@ final class PluginUser {
     /** The plugin runs this bash script in place of a program. In it, {@code real} runs the real kubectl. */
     void standIn(String program, String script) {
         try {
-            Path file = Files.writeString(
+            ExecutableFile.write(
                     folder.resolve(program), "#!/bin/bash\nreal() { PATH=${PATH#*:} kubectl \"$@\"; }\n" + script);
-            assertThat(file.toFile().setExecutable(true)).isTrue();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.actions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -134,9 +135,7 @@ class KeystoreScriptTest {
 
     private void tool(String body) throws IOException {
         Path tool = root.resolve("usr/share/elasticsearch/bin/elasticsearch-keystore");
-        Files.createDirectories(tool.getParent());
-        Files.writeString(tool, "#!/usr/bin/env bash\n" + body + "\n");
-        assertThat(tool.toFile().setExecutable(true)).isTrue();
+        ExecutableFile.write(tool, "#!/usr/bin/env bash\n" + body + "\n");
     }
 
     private String output() throws IOException {

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.resources.pod.PodFiles.PodScript;
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,10 +87,8 @@ class InstallPluginsScriptTest {
 
     private void tool(String body) throws IOException {
         Path tool = root.resolve("usr/share/elasticsearch/bin/elasticsearch-plugin");
-        Files.createDirectories(tool.getParent());
-        Files.writeString(
+        ExecutableFile.write(
                 tool, "#!/usr/bin/env bash\nset -e\nhome=" + root + "/usr/share/elasticsearch\n" + body + "\n");
-        assertThat(tool.toFile().setExecutable(true)).isTrue();
     }
 
     private String message() throws IOException {

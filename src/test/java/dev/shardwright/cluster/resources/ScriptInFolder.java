@@ -1,10 +1,10 @@
 package dev.shardwright.cluster.resources;
 
 import dev.shardwright.cluster.resources.pod.PodFiles.PodScript;
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,9 +35,7 @@ public record ScriptInFolder(Path root, String name) {
 
     /** Replaces a command that the script calls. */
     public void command(String command, String body) throws IOException {
-        Files.setPosixFilePermissions(
-                write("commands/" + command, "#!/bin/bash\n" + body + "\n"),
-                PosixFilePermissions.fromString("rwx------"));
+        ExecutableFile.write(root.resolve("commands/" + command), "#!/bin/bash\n" + body + "\n");
     }
 
     /** Writes a file below the folder. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.resources.RenderedPod;
 import dev.shardwright.cluster.resources.ScriptInFolder;
+import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
@@ -82,7 +83,7 @@ class KeystoreCheckTest {
         void layOut() throws IOException {
             script = new ScriptInFolder(root, "check-keystore.sh");
             keystore = script.write("mnt/shardwright/config/elasticsearch.keystore", String.join("\n", ENTRIES) + "\n");
-            Path tool = script.write("usr/share/elasticsearch/bin/elasticsearch-keystore", """
+            ExecutableFile.write(root.resolve("usr/share/elasticsearch/bin/elasticsearch-keystore"), """
                     #!/usr/bin/env bash
                     set -e
                     file=$ES_PATH_CONF/elasticsearch.keystore
@@ -91,7 +92,6 @@ class KeystoreCheckTest {
                     shift
                     for name in "$@"; do grep -qxF "$name" "$file"; sed -i "/^$name\\$/d" "$file"; done
                     """);
-            assertThat(tool.toFile().setExecutable(true)).isTrue();
         }
 
         @ParameterizedTest

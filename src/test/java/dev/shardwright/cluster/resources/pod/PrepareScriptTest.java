@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.cluster.resources.ScriptInFolder;
+import dev.shardwright.fakes.ExecutableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -125,10 +126,9 @@ class PrepareScriptTest {
     @Test
     void imageWithOtherFileNamesIsAskedForItsVersion() throws Exception {
         Files.writeString(root.resolve("mnt/shardwright/revision/version"), "9.5.3");
-        Path bin = Files.createDirectories(root.resolve("usr/share/elasticsearch/bin"));
-        Path program = Files.writeString(
-                bin.resolve("elasticsearch"), "#!/bin/sh\necho 'Version: 10.0.1, Build: docker/a/b, JVM: 27.0.1'\n");
-        assertThat(program.toFile().setExecutable(true)).isTrue();
+        ExecutableFile.write(
+                root.resolve("usr/share/elasticsearch/bin/elasticsearch"),
+                "#!/bin/sh\necho 'Version: 10.0.1, Build: docker/a/b, JVM: 27.0.1'\n");
         state("_state/node-0.st");
         assertThat(runFailing()).startsWith("spec.image has Elasticsearch 10.0.1, but spec.version is 9.5.3");
     }
@@ -420,9 +420,7 @@ class PrepareScriptTest {
 
     private void keystoreTool(String body) throws IOException {
         Path tool = root.resolve("usr/share/elasticsearch/bin/elasticsearch-keystore");
-        Files.createDirectories(tool.getParent());
-        Files.writeString(tool, "#!/usr/bin/env bash\n" + body + "\n");
-        assertThat(tool.toFile().setExecutable(true)).isTrue();
+        ExecutableFile.write(tool, "#!/usr/bin/env bash\n" + body + "\n");
     }
 
     private String yml() throws IOException {
