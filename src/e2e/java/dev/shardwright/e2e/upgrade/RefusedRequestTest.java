@@ -26,6 +26,8 @@ class RefusedRequestTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String SETTING = "cluster.routing.allocation.disk.include_relocations";
     private static final String REMEDY = "PUT /_cluster/settings '";
+    private static final String KEEP_PARTIAL_RESULTS =
+            "{\"persistent\": {\"search.default_allow_partial_results\": true}}";
 
     @Test
     @DisplayName(
@@ -38,6 +40,8 @@ class RefusedRequestTest {
                 .withoutTrial();
         Cluster cluster = namespaces.open("refused").apply(one).awaitGreen();
         cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
+        // Otherwise the operator turns partial results off for the restart, and is Stalled because it cannot undo that.
+        cluster.elastic().send("PUT", "/_cluster/settings", KEEP_PARTIAL_RESULTS);
 
         ClusterManifest next = one.withVersion(AVAILABLE.major(8));
         cluster.namespace().apply(next);
