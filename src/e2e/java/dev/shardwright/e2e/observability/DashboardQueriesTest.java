@@ -71,6 +71,8 @@ class DashboardQueriesTest {
                         .replace("$__rate_interval", "1m"))
                 .toList());
         missing.addAll(Monitoring.metricsOfAlerts());
+        // Only a blocked standby has this metric. MetricsEndpointTest checks its samples.
+        missing.remove("shardwright_blocked_standby_resource");
         assertThat(missing).hasSizeGreaterThan(50);
         try (Prometheus prometheus = new Prometheus(namespace, operator, folder)) {
             Waiting.until("data for every query", SOON, () -> "no data for " + missing, () -> {
