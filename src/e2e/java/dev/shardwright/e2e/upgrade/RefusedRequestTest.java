@@ -26,22 +26,17 @@ class RefusedRequestTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String SETTING = "cluster.routing.allocation.disk.include_relocations";
     private static final String REMEDY = "PUT /_cluster/settings '";
-    private static final String KEEP_PARTIAL_RESULTS =
-            "{\"persistent\": {\"search.default_allow_partial_results\": true}}";
+    private static final String PARTIAL_RESULTS = "search.default_allow_partial_results";
 
     @Test
     @DisplayName(
             "an archived setting is named before an upgrade; a refused drain is Stalled, and its command ends that")
     void archivedSetting(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
-        ClusterManifest one = ClusterManifest.load("single")
-                .withVersion(AVAILABLE.major(7))
-                .withoutOwnIndices()
-                .withoutTrial();
-        Cluster cluster = namespaces.open("refused").apply(one).awaitGreen();
-        cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
-        // Otherwise the operator turns partial results off for the restart, and is Stalled because it cannot undo that.
-        cluster.elastic().send("PUT", "/_cluster/settings", KEEP_PARTIAL_RESULTS);
+        ClusterManifest one = oneNodeOf7();
+        Cluster cluster = withRemovedSetting(namespaces.open("refused").apply(one));
+        // With the user's own value, the drain is the first change of settings that the operator asks for.
+        cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + PARTIAL_RESULTS + "\": true}}");
 
         ClusterManifest next = one.withVersion(AVAILABLE.major(8));
         cluster.namespace().apply(next);
@@ -71,15 +66,55 @@ class RefusedRequestTest {
                 "Stalled stays as it is", Duration.ofSeconds(25), cluster::progress, () -> cluster.condition("Stalled")
                         .equals(Optional.of(refused)));
 
+        followAdvice(cluster, refused);
+        cluster.awaitSettled(A_FEW_NODES);
+        assertThat(cluster.elastic().nodes()).containsExactly("single-node-0");
+        assertThat(cluster.elastic().count("orders")).isEqualTo(100);
+        cluster.namespace().delete();
+    }
+
+    @Test
+    @DisplayName("after a forced upgrade, partial results stay off until the printed command removes what was archived")
+    void archivedSettingDuringRestart(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        ClusterManifest one = oneNodeOf7();
+        Cluster cluster = withRemovedSetting(namespaces.open("archived").apply(one));
+
+        cluster.namespace().apply(one.withVersion(AVAILABLE.major(8)).put("/update/ignoreRules", "[UpgradeBlocked]"));
+        Condition refused = cluster.awaitStalledMessage("unknown setting [archived." + SETTING + "]", A_FEW_NODES);
+        assertThat(refused.getStatus() + " " + refused.getReason()).isEqualTo("True RequestRefused");
+        assertThat(settings(cluster)).contains(PARTIAL_RESULTS);
+
+        followAdvice(cluster, refused);
+        cluster.awaitSettled(A_FEW_NODES);
+        assertThat(settings(cluster)).doesNotContain(PARTIAL_RESULTS, SETTING);
+        cluster.namespace().delete();
+    }
+
+    private static ClusterManifest oneNodeOf7() {
+        return ClusterManifest.load("single")
+                .withVersion(AVAILABLE.major(7))
+                .withoutOwnIndices()
+                .withoutTrial();
+    }
+
+    private static Cluster withRemovedSetting(Cluster cluster) {
+        cluster.awaitGreen()
+                .elastic()
+                .send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
+        return cluster;
+    }
+
+    private static String settings(Cluster cluster) {
+        return cluster.elastic().get("/_cluster/settings?flat_settings").toString();
+    }
+
+    private static void followAdvice(Cluster cluster, Condition refused) {
         String message = refused.getMessage();
         cluster.elastic()
                 .send(
                         "PUT",
                         "/_cluster/settings",
                         message.substring(message.indexOf(REMEDY) + REMEDY.length(), message.lastIndexOf('}') + 1));
-        cluster.awaitSettled(A_FEW_NODES);
-        assertThat(cluster.elastic().nodes()).containsExactly("single-node-0");
-        assertThat(cluster.elastic().count("orders")).isEqualTo(100);
-        cluster.namespace().delete();
     }
 }
