@@ -30,11 +30,20 @@ import org.junit.jupiter.api.io.TempDir;
 class DashboardQueriesTest {
     private static final Duration SOON = Duration.ofMinutes(4);
 
+    /**
+     * Metrics that exist only with a blocked standby, a license that expires, or a list of namespaces.
+     * MetricsEndpointTest and NamespaceListTest check their samples.
+     */
+    private static final List<String> OF_OTHER_SETUPS = List.of(
+            "shardwright_blocked_standby_resource",
+            "shardwright_license_expiration_timestamp_seconds",
+            "shardwright_namespace_reconciled");
+
     @TempDir
     private Path folder;
 
     @Test
-    @DisplayName("Prometheus has data for every query of the dashboards, and for every metric of the alerts")
+    @DisplayName("Prometheus has data for every query of the dashboards, and for the alerts' metrics that apply")
     void everyQueryHasData(TestNamespaces namespaces, Operator operator) throws Exception {
         operator.awaitReady();
         TestNamespace namespace = namespaces.open("monitoring");
@@ -71,8 +80,7 @@ class DashboardQueriesTest {
                         .replace("$__rate_interval", "1m"))
                 .toList());
         missing.addAll(Monitoring.metricsOfAlerts());
-        // Only a blocked standby has this metric. MetricsEndpointTest checks its samples.
-        missing.remove("shardwright_blocked_standby_resource");
+        missing.removeAll(OF_OTHER_SETUPS);
         assertThat(missing).hasSizeGreaterThan(50);
         try (Prometheus prometheus = new Prometheus(namespace, operator, folder)) {
             Waiting.until("data for every query", SOON, () -> "no data for " + missing, () -> {
