@@ -22,17 +22,25 @@ slapd_server() {
   skeleton slapd 1000 /tmp
   (cd .. && logged "downloading slapd" slapd_download)
   for package in ../*.deb; do
-    dpkg-deb --fsys-tarfile "${package}" | tar --extract --keep-directory-symlink
+    unpack_package "${package}"
   done
-  rm -rf usr/share
   copy_packages dash
   copy_libraries usr/bin/dash usr/sbin/slapd usr/lib/ldap/back_mdb.so
+  # slapd needs the libldap of its own release, and that of this machine can be older.
+  unpack_package ../libldap*.deb
+  rm -rf usr/share
   chown -R 0:0 .
 }
 
+unpack_package() {
+  dpkg-deb --fsys-tarfile "$1" | tar --extract --keep-directory-symlink
+}
+
 slapd_download() {
-  local packages=(slapd libltdl7 libwrap0)
+  local library packages=(slapd libltdl7 libwrap0)
   apt-get download "${packages[@]}" ||
     { apt-get update -q && apt-get download "${packages[@]}"; } ||
     refused "the packages ${packages[*]}" "${APT_ADVICE}"
+  library="$(dpkg-deb --field slapd_*.deb Depends | grep -oE 'libldap[^ ,]*')"
+  apt-get download "${library}" || refused "the package ${library}" "${APT_ADVICE}"
 }
