@@ -34,7 +34,7 @@ class DashboardQueriesTest {
      * Metrics that exist only with a blocked standby, a license that expires, or a list of namespaces.
      * MetricsEndpointTest and NamespaceListTest check their samples.
      */
-    private static final List<String> OF_OTHER_SETUPS = List.of(
+    private static final List<String> METRICS_OF_OTHER_SETUPS = List.of(
             "shardwright_blocked_standby_resource",
             "shardwright_license_expiration_timestamp_seconds",
             "shardwright_namespace_reconciled");
@@ -80,7 +80,7 @@ class DashboardQueriesTest {
                         .replace("$__rate_interval", "1m"))
                 .toList());
         missing.addAll(Monitoring.metricsOfAlerts());
-        missing.removeAll(OF_OTHER_SETUPS);
+        missing.removeAll(METRICS_OF_OTHER_SETUPS);
         assertThat(missing).hasSizeGreaterThan(50);
         try (Prometheus prometheus = new Prometheus(namespace, operator, folder)) {
             Waiting.until("data for every query", SOON, () -> "no data for " + missing, () -> {

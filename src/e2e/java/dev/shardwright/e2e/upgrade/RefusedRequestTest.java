@@ -34,7 +34,7 @@ class RefusedRequestTest {
     void archivedSetting(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         ClusterManifest one = oneNodeOf7();
-        Cluster cluster = withRemovedSetting(namespaces.open("refused").apply(one));
+        Cluster cluster = withSettingThat8Archives(namespaces.open("refused").apply(one));
         // With the user's own value, the drain is the first change of settings that the operator asks for.
         cluster.elastic().send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + PARTIAL_RESULTS + "\": true}}");
 
@@ -78,7 +78,7 @@ class RefusedRequestTest {
     void archivedSettingDuringRestart(TestNamespaces namespaces, Operator operator) {
         operator.awaitReady();
         ClusterManifest one = oneNodeOf7();
-        Cluster cluster = withRemovedSetting(namespaces.open("archived").apply(one));
+        Cluster cluster = withSettingThat8Archives(namespaces.open("archived").apply(one));
 
         cluster.namespace().apply(one.withVersion(AVAILABLE.major(8)).put("/update/ignoreRules", "[UpgradeBlocked]"));
         Condition refused = cluster.awaitStalledMessage("unknown setting [archived." + SETTING + "]", A_FEW_NODES);
@@ -98,7 +98,7 @@ class RefusedRequestTest {
                 .withoutTrial();
     }
 
-    private static Cluster withRemovedSetting(Cluster cluster) {
+    private static Cluster withSettingThat8Archives(Cluster cluster) {
         cluster.awaitGreen()
                 .elastic()
                 .send("PUT", "/_cluster/settings", "{\"persistent\": {\"" + SETTING + "\": false}}");
