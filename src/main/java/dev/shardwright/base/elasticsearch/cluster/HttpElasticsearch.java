@@ -75,6 +75,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     private static final String NOT_YET = "timed out waiting for voting config exclusions";
 
     private final ClusterClient client;
+    private final HealthReader<ClusterHealth> healthReader;
+    private final HealthReader<ObjectNode> healthForMetrics;
 
     /** Creates a client, and sends nothing yet. */
     public HttpElasticsearch(Target target) {
@@ -87,6 +89,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     public HttpElasticsearch(Target target, Limits limits) {
         this.client = new ClusterClient(target, limits);
+        this.healthReader = HealthReader.of(client::ask);
+        this.healthForMetrics = HealthReader.ofJson(client::ask);
     }
 
     @Override
@@ -116,7 +120,7 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     @Override
     public Reply<ClusterHealth> health() {
-        return client.ask(Request.get(HEALTH, ClusterHealth.class, health -> health));
+        return healthReader.read();
     }
 
     @Override
@@ -129,7 +133,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
 
     @Override
     public Reply<Statistics> statistics() {
-        return client.ask(Request.get(HEALTH, ObjectNode.class, health -> health))
+        return healthForMetrics
+                .read()
                 .then(health -> client.ask(Request.get(
                         SETTINGS_WITH_SHARD_LIMIT,
                         SettingsJson.class,

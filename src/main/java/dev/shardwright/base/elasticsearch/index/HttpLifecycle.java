@@ -12,7 +12,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome.Accepted;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
-import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.base.elasticsearch.cluster.HealthReader;
 import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
@@ -34,7 +34,7 @@ public interface HttpLifecycle extends LifecycleApi {
 
     @Override
     default Reply<ClusterHealth> health() {
-        return client().ask(Request.get(HttpElasticsearch.HEALTH, ClusterHealth.class, health -> health));
+        return HealthReader.of(client()::ask).read();
     }
 
     @Override
