@@ -22,22 +22,27 @@ public record ObservedState(
     /** A pod. Its incarnation changes when the pod is replaced or one of its containers restarts. */
     public record PodState(String pool, String incarnation, String version, boolean ready, boolean leaving) {}
 
-    /** A member of the cluster. */
+    /** A member of the cluster. The version is empty if the node did not answer. */
     record NodeState(String version, Set<String> roles) {
         NodeState {
             roles = Set.copyOf(roles);
         }
     }
 
-    /** The state in Elasticsearch, with the persistent settings and the voting configuration exclusions. */
+    /**
+     * The state in Elasticsearch, with the persistent settings and the voting configuration exclusions.
+     *
+     * @param red see {@link StateReader#redParts}
+     */
     public record ClusterState(
-            String health,
+            List<String> red,
             String uuid,
             String master,
             Map<String, NodeState> nodes,
             Map<String, String> settings,
             List<String> exclusions) {
         public ClusterState {
+            red = List.copyOf(red);
             nodes = Map.copyOf(nodes);
             settings = Map.copyOf(settings);
             exclusions = List.copyOf(exclusions);

@@ -30,9 +30,9 @@ public final class StateHistory {
         this.states = List.copyOf(states);
     }
 
-    /** Asserts that the health was never red. */
+    /** Asserts that no index was ever red. */
     public StateHistory neverRed() {
-        assertThat(elastic().filter(e -> "red".equals(e.health())).toList())
+        assertThat(elastic().filter(e -> !e.red().isEmpty()).toList())
                 .as("states in which the cluster was red")
                 .isEmpty();
         return this;

@@ -23,11 +23,15 @@ import java.util.TreeMap;
 
 /** Reads the current state of a cluster from Kubernetes and from Elasticsearch. */
 public final class StateReader {
-    private static final String STATE = "/_cluster/state/metadata,master_node?master_timeout=2s"
-            + "&filter_path=cluster_uuid,master_node,metadata.cluster_coordination.voting_config_exclusions";
-    private static final String NODES =
-            "/_nodes/http?timeout=2s&filter_path=nodes.*.name,nodes.*.version,nodes.*.roles";
-    private static final String HEALTH = "/_cluster/health?master_timeout=2s&filter_path=status";
+    private static final String STATE = "/_cluster/state/metadata,master_node,nodes?master_timeout=2s"
+            + "&filter_path=cluster_uuid,master_node,nodes.*.name,nodes.*.roles,"
+            + "metadata.cluster_coordination.voting_config_exclusions";
+
+    /** The answer lacks the nodes that are slow, so it does not say which nodes are members. */
+    private static final String VERSIONS = "/_nodes/http?timeout=2s&filter_path=nodes.*.version";
+
+    private static final String HEALTH =
+            "/_cluster/health?master_timeout=2s&level=indices&filter_path=status,indices.*.status";
     private static final String SETTINGS = "/_cluster/settings?master_timeout=2s&flat_settings=true";
 
     private final Cluster cluster;
@@ -57,14 +61,14 @@ public final class StateReader {
     private Optional<ClusterState> elasticsearch() {
         try {
             JsonNode state = elastic.get(STATE);
-            JsonNode nodes = elastic.get(NODES).path("nodes");
+            JsonNode nodes = state.path("nodes");
             String master =
                     nodes.path(state.path("master_node").asText()).path("name").asText();
             return Optional.of(new ClusterState(
-                    elastic.get(HEALTH).path("status").asText(),
+                    redParts(elastic.get(HEALTH)),
                     state.path("cluster_uuid").asText(),
                     master,
-                    members(nodes),
+                    members(nodes, elastic.get(VERSIONS).path("nodes")),
                     settings(elastic),
                     exclusions(state)));
         } catch (IllegalStateException noneAnswers) {
@@ -72,14 +76,29 @@ public final class StateReader {
         }
     }
 
-    private static Map<String, NodeState> members(JsonNode nodes) {
+    /**
+     * The red indices in an answer about the health, or the whole cluster if it is red and knows no index yet. The status
+     * of the cluster alone does not count: a master that steps down while it answers reports red beside green indices.
+     */
+    public static List<String> redParts(JsonNode health) {
+        JsonNode indices = health.path("indices");
+        Set<Map.Entry<String, JsonNode>> parts =
+                indices.isEmpty() ? Map.of("the cluster", health).entrySet() : indices.properties();
+        return parts.stream()
+                .filter(part -> part.getValue().path("status").asText().equals("red"))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Map<String, NodeState> members(JsonNode nodes, JsonNode versions) {
         Map<String, NodeState> members = new TreeMap<>();
-        for (JsonNode node : nodes) {
+        for (Map.Entry<String, JsonNode> byId : nodes.properties()) {
+            JsonNode node = byId.getValue();
             Set<String> roles = new HashSet<>();
             node.path("roles").forEach(role -> roles.add(role.asText()));
             members.put(
                     node.path("name").asText(),
-                    new NodeState(node.path("version").asText(), roles));
+                    new NodeState(versions.path(byId.getKey()).path("version").asText(), roles));
         }
         return members;
     }
