@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.Elastic;
@@ -78,11 +79,13 @@ class ScheduleTest {
     private void threeOfSixAreKept() {
         NavigableSet<String> seen = new TreeSet<>();
         Waiting.until(RUNS + " successful runs", Duration.ofMinutes(RUNS + 3), this::state, () -> {
-            NavigableSet<String> successful = successful();
-            seen.addAll(successful);
-            assertThat(successful.size())
+            List<Snapshot> successful = all("True");
+            successful.forEach(snapshot -> seen.add(snapshot.getMetadata().getName()));
+            // An expired Snapshot is deleted later if the next run is near.
+            assertThat(successful)
                     .as("successful Snapshots kept")
-                    .isBetween(Math.min(KEPT, seen.size()), KEPT + 1);
+                    .filteredOn(snapshot -> !Conditions.isTrue(snapshot, "Expired"))
+                    .hasSizeBetween(Math.min(KEPT, seen.size()), KEPT + 1);
             return seen.size() >= RUNS;
         });
         Waiting.until("the newest " + KEPT + " kept, as resources and in the repository", SOON, this::state, () -> {

@@ -31,6 +31,7 @@ class KibanaTest {
     private static Cluster cluster;
     private static KibanaResource kibana;
     private static Condition first;
+    private static Condition clusterReady;
 
     @BeforeAll
     static void appliedInOneFile(TestNamespaces namespaces, Operator operator) {
@@ -42,17 +43,17 @@ class KibanaTest {
         namespace.apply(SINGLE.yaml() + "\n---\n" + kibana.manifest());
         first = kibana.await("Ready", "False", "WaitingForCluster");
         Console.print("  " + first.getMessage());
+        clusterReady = cluster.await("Ready", "True", Cluster.FORMATION);
         cluster.awaitGreen();
         kibana.awaitReady();
     }
 
     @Test
-    @DisplayName("applied in one file with its cluster: starts once, when Elasticsearch is green")
+    @DisplayName("applied in one file with its cluster: starts when Elasticsearch is ready")
     void startsWhenElasticsearchAnswers() {
         assertThat(first.getMessage()).contains(cluster.name());
-        assertThat(cluster.isGreen()).isTrue();
         assertThat(kibana.condition("Ready").getLastTransitionTime())
-                .isGreaterThanOrEqualTo(cluster.condition("Ready").orElseThrow().getLastTransitionTime());
+                .isGreaterThanOrEqualTo(clusterReady.getLastTransitionTime());
         assertThat(kibana.version()).contains(SINGLE.spec().path("version").asText());
         assertThat(kibana.send("GET", "/api/status", "")
                         .at("/status/overall/level")

@@ -35,7 +35,7 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 namespace.apply(manifest).awaitGreen().elastic(),
                 "clusterRef: {name: single}");
-        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/aging}");
+        rulesAreApplied(namespace, old, "fs: {location: " + SharedFolder.PATH + "/aging}");
     }
 
     @Test
@@ -51,17 +51,17 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 cluster.api(),
                 "external: {url: \"%s\", flavor: OpenSearch}".formatted(cluster.url()));
-        rulesAreApplied(old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}");
+        rulesAreApplied(namespace, old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}");
     }
 
-    private static void rulesAreApplied(OldIndices old, String location) {
+    private static void rulesAreApplied(TestNamespace namespace, OldIndices old, String location) {
         String young = old.create(0, 2, 10);
         String merged = old.create(3, SEGMENTS, DOCUMENTS);
         String closed = old.create(60, 2, 10);
         String deleted = old.create(500, 2, 10);
         assertThat(old.segments(merged)).isGreaterThan(5);
-        old.takeSnapshots(location);
-        old.schedule("suspend: true"); // during a snapshot, its indices cannot be deleted
+        old.addRepository(location);
+        old.takeOneSnapshot(namespace);
         old.manage();
 
         old.await("the old index deleted", OldIndices.SOON, status -> status.deletions() == 1);

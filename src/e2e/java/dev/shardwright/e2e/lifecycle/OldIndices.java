@@ -59,31 +59,22 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
         return index;
     }
 
-    /** Takes a snapshot each minute, and waits for the first one. */
-    void takeSnapshots(String location) {
+    /** Creates the repository "backups" at this location. */
+    void addRepository(String location) {
         resources.apply("SnapshotRepository", "backups", cluster + "\n" + location);
         resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
-        schedule("suspend: false");
-        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
     }
 
-    /** Creates a suspended schedule for the repository of {@link #withRepository}, and gives it one run. */
+    /** Creates a suspended schedule for the repository "backups", and gives it one run. */
     void takeOneSnapshot(TestNamespace namespace) {
-        schedule(RequestedRuns.LEAP_DAY, "suspend: true");
-        new RequestedRuns(namespace, "often").run("backups");
-        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
-    }
-
-    void schedule(String more) {
-        schedule("* * * * *", more);
-    }
-
-    private void schedule(String cron, String more) {
         resources.apply("SnapshotSchedule", "often", """
                 schedule: "%s"
+                suspend: true
                 retention: {maxCount: 3}
                 template: {spec: {repositoryRef: {name: backups}}}
-                """.formatted(cron) + more);
+                """.formatted(RequestedRuns.LEAP_DAY));
+        new RequestedRuns(namespace, "often").run("backups");
+        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
     }
 
     void manage() {

@@ -1,11 +1,13 @@
 package dev.shardwright.e2e.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.shardwright.apiserver.plugin.BuiltPlugin;
 import dev.shardwright.apiserver.plugin.PluginReport;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.EndToEnd;
+import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.SharedCluster;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.BufferedReader;
@@ -60,11 +62,10 @@ class ConnectAndReportTest {
 
     @Test
     @DisplayName("report: it contains the logs of the nodes and of the operator, and no value of a Secret")
-    void report(SharedCluster shared) throws Exception {
+    void report(SharedCluster shared, Operator operator) throws Exception {
         Cluster cluster = shared.green();
-        Process report = start(cluster, "report", cluster.name());
-        String output = new String(report.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(report.waitFor()).as(output).isZero();
+        // While another test restarts the operator, no lease names its version.
+        operator.exclusively(() -> assertDoesNotThrow(() -> writeReport(cluster)));
 
         Map<String, String> files = PluginReport.in(folder);
         assertThat(files.keySet()).contains("resources.yaml", "objects.yaml", "events.txt", "secrets.txt");
@@ -76,6 +77,12 @@ class ConnectAndReportTest {
                 .containsPattern("Shardwright \\S+, commit \\w+");
         String all = String.join("\n", files.values());
         assertThat(secretValues(cluster)).hasSizeGreaterThan(5).noneMatch(all::contains);
+    }
+
+    private void writeReport(Cluster cluster) throws IOException, InterruptedException {
+        Process report = start(cluster, "report", cluster.name());
+        String output = new String(report.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(report.waitFor()).as(output).isZero();
     }
 
     private Process start(Cluster cluster, String... arguments) throws IOException {

@@ -19,14 +19,14 @@ record Statuses(Api api) {
 
     JsonNode await(String plural, String name, String type) {
         Supplier<String> state = () -> Api.condition(api.get(plural, name), type);
-        Waiting.until(
-                plural + "/" + name + " in " + api.namespace(),
-                Cluster.FORMATION,
-                state,
-                () -> hasEnded(api.get(plural, name), type));
-        JsonNode object = api.get(plural, name);
+        AtomicReference<JsonNode> last = new AtomicReference<>();
+        Waiting.until(plural + "/" + name + " in " + api.namespace(), Cluster.FORMATION, state, () -> {
+            last.set(api.get(plural, name));
+            return hasEnded(last.get(), type);
+        });
+        JsonNode object = last.get();
         if (!Api.is(object, type)) {
-            throw new AssertionError("%s/%s has %s %s".formatted(plural, name, type, state.get()));
+            throw new AssertionError("%s/%s has %s %s".formatted(plural, name, type, Api.condition(object, type)));
         }
         return object;
     }
@@ -54,11 +54,16 @@ record Statuses(Api api) {
         return last.get();
     }
 
-    /** Waits until the recovery ends or stands still. The Restore with this UID has failed before, and does not count. */
-    void awaitRecovery(String failedBefore) {
+    /**
+     * Waits until the recovery ends or stands still, and returns the cluster as it was then. The Restore with this UID has
+     * failed before, and does not count.
+     */
+    JsonNode awaitRecovery(String failedBefore) {
+        AtomicReference<JsonNode> last = new AtomicReference<>();
         Map<String, Instant> firstSeen = new HashMap<>();
         Waiting.until("the recovery in " + api.namespace(), Cluster.FORMATION, this::recoveryMessage, () -> {
             JsonNode cluster = api.cluster();
+            last.set(cluster);
             JsonNode restore = attempt();
             String uid = restore.at("/metadata/uid").asText();
             Instant since = firstSeen.computeIfAbsent(uid + cluster.at("/status/recovery"), first -> Instant.now());
@@ -69,6 +74,7 @@ record Statuses(Api api) {
             }
             return Api.is(cluster, "Ready") || (standsStill && !restore.isMissingNode());
         });
+        return last.get();
     }
 
     void awaitReadyOrBlocked() {

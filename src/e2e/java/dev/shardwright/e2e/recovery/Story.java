@@ -272,16 +272,15 @@ final class Story {
 
     /** Whether the cluster becomes ready. A block in the way is a finding, and is lifted so that it hides no other. */
     private boolean recovers(String failedBefore) {
-        statuses.awaitRecovery(failedBefore);
+        JsonNode now = statuses.awaitRecovery(failedBefore);
         for (int lifted = 0; lifted < MOST_LIFTS && statuses.isRefusedByBlock(); lifted++) {
             findings.add("a block holds up the recovery: " + statuses.recoveryMessage());
             try (NodeClient node = new NodeClient(cluster, Manifests.POD)) {
                 new Blocks(node).liftAll();
             }
             Waiting.within(Duration.ofMinutes(1), () -> !statuses.isRefusedByBlock());
-            statuses.awaitRecovery(failedBefore);
+            now = statuses.awaitRecovery(failedBefore);
         }
-        JsonNode now = api.cluster();
         if (!Api.is(now, "Ready") && !Api.is(now, "Stalled")) {
             throw new AssertionError("the recovery stands still, and is not Stalled: " + statuses.recoveryMessage());
         }

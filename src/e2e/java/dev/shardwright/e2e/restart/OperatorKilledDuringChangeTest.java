@@ -42,7 +42,7 @@ class OperatorKilledDuringChangeTest {
     void operatorKilledWhileUpgradingAndScaling(TestNamespaces namespaces, Operator operator, Figures figures) {
         ClusterManifest old = MIXED.withVersion(AVAILABLE.previousMajor());
         Cluster cluster = namespaces.open("faults").apply(old).awaitGreen();
-        Leftovers before = Leftovers.of(cluster);
+        Leftovers before = Leftovers.before(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             try (Repeatedly kills = Repeatedly.every("SIGKILL to the operator", BETWEEN_KILLS, () -> kill(operator))) {

@@ -44,7 +44,7 @@ class RevertedSpecTest {
         operator.awaitReady();
         cluster = namespaces.open("reverted").apply(Operation.START).awaitSettled(Cluster.FORMATION);
         Leftovers.addForeignExclusions(cluster);
-        before = Leftovers.of(cluster);
+        before = Leftovers.before(cluster);
     }
 
     @ParameterizedTest(name = "{0}, reverted in the middle")

@@ -37,7 +37,7 @@ class PoolRenamedTest {
     void drainedNotRestarted(TestNamespaces namespaces, Operator operator, Figures figures) {
         operator.awaitReady();
         Cluster cluster = namespaces.open("renamed").apply(SMALL).awaitGreen();
-        Leftovers before = Leftovers.of(cluster);
+        Leftovers before = Leftovers.before(cluster);
         ClusterManifest pending = configured(SMALL, "data");
 
         try (ChangeMonitor monitor =

@@ -41,7 +41,7 @@ class ScalingTest {
     void upAndDown(TestNamespaces namespaces, Figures figures) {
         Cluster cluster = namespaces.open("scale").apply(FIVE).awaitGreen();
         Leftovers.addForeignExclusions(cluster);
-        Leftovers before = Leftovers.of(cluster);
+        Leftovers before = Leftovers.before(cluster);
         assertThat(before.settings()).containsEntry(Leftovers.FOREIGN_FILTER, Leftovers.FOREIGN_NODE);
         assertThat(before.exclusions()).containsExactly(Leftovers.FOREIGN_NODE);
 

@@ -28,6 +28,7 @@ class OutagesTest {
                 "the other one never becomes ready again   | rd-UUURRR | rruuuuuuu | 2",
                 "the other one crashes                     | rd-UUURRR | rrrUURRRR | 2",
                 "stopped beside a pod that is long unready | rrrrd-URR | ruuuuurrr | 2",
+                "stopped as the other one is ready again   | rrrrd-URR | ruuurrrrr | 1",
                 "stopped as the other one becomes unready  | rrd-UURRR | ruuurrrrr | 1",
             })
     void mostPodsDown(String story, String first, String second, int most) {

@@ -42,7 +42,7 @@ class RollingUpgradeTest {
         Cluster cluster =
                 namespaces.open("upgrade").apply(FIVE.withVersion(old)).awaitGreen();
         assertThat(cluster.status().orElseThrow().version()).isEqualTo(old);
-        Leftovers before = Leftovers.of(cluster);
+        Leftovers before = Leftovers.before(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"))) {
             applyAndWait(cluster, FIVE.withVersion(wanted), EVERY_NODE);

@@ -79,7 +79,7 @@ class DeletedClaimsTest {
     void drainsAndReplaces(Figures figures) {
         cluster.awaitSettled(A_FEW_NODES);
         Map<String, String> claims = cluster.claimUids();
-        Leftovers before = Leftovers.of(cluster);
+        Leftovers before = Leftovers.before(cluster);
 
         try (ChangeMonitor monitor = ChangeMonitor.of(cluster, WrittenIndex.singleCopy("drained"))) {
             String node = ShardCopy.awaitStarted(cluster.elastic(), "drained")

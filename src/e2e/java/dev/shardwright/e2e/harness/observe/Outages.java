@@ -21,16 +21,22 @@ public record Outages(List<ObservedState> states, Set<String> pods) {
     public Set<String> at(int index) {
         Set<String> down = new TreeSet<>();
         for (String name : pods) {
-            boolean deletedBeside = deletionBegins(name, index)
-                    && pods.stream().anyMatch(other -> !other.equals(name) && isNoticedLapse(other, index - 1));
-            if (deletedBeside) {
+            List<String> beside = deletionBegins(name, index) ? unreadyBeside(name, index) : List.of();
+            if (!beside.isEmpty()) {
                 down.add(name);
-                pods.stream().filter(other -> isNoticedLapse(other, index - 1)).forEach(down::add);
+                down.addAll(beside);
             } else if (!isReady(name, index) && lapseSince(name, index).isEmpty()) {
                 down.add(name);
             }
         }
         return down;
+    }
+
+    /** The other pods that were unready before and after a deletion. One that is ready again may have allowed it. */
+    private List<String> unreadyBeside(String deleted, int index) {
+        return pods.stream()
+                .filter(other -> !other.equals(deleted) && isNoticedLapse(other, index - 1) && !isReady(other, index))
+                .toList();
     }
 
     private boolean deletionBegins(String name, int index) {

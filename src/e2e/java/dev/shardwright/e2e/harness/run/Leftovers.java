@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.harness.run;
 
+import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Waiting;
@@ -39,6 +40,15 @@ public record Leftovers(Map<String, String> settings, List<String> exclusions, L
                 new TreeSet<>(ObjectVersions.of(cluster).objects().keySet());
         objects.removeIf(o -> o.startsWith("PersistentVolumeClaim/"));
         return new Leftovers(StateReader.settings(elastic), StateReader.exclusions(elastic), List.copyOf(objects));
+    }
+
+    /** Reads the state before a change. A new cluster can be ready before its bootstrap ConfigMap is deleted. */
+    public static Leftovers before(Cluster cluster) {
+        String bootstrap = "ConfigMap/" + Names.bootstrap(cluster.name());
+        Waiting.until("the deletion of " + bootstrap, CLEANUP, cluster::progress, () -> !ObjectVersions.of(cluster)
+                .objects()
+                .containsKey(bootstrap));
+        return of(cluster);
     }
 
     /** Waits until the state of the cluster equals this one again. */
