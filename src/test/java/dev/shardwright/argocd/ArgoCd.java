@@ -131,6 +131,7 @@ public final class ArgoCd implements AutoCloseable {
     /** Waits up to ten minutes: Argo CD starts many processes and compares only at intervals. */
     public static ConditionFactory patiently() {
         return Awaitility.await()
+                .dontCatchUncaughtExceptions()
                 .ignoreExceptions()
                 .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(1));

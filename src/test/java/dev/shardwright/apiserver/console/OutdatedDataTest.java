@@ -81,15 +81,15 @@ class OutdatedDataTest extends InBrowser {
     void aSlowReadCountsFromItsStartAndDoesNotDelayTheNext() throws IOException {
         browser.open(console("-n", "payments"));
         browser.await("ledger");
-        browser.evaluate("""
-                const later = setTimeout;
-                void (globalThis.afterRead = new Promise(done => globalThis.setTimeout = (work, time, ...rest) => {
-                    if (work.name === 'refresh') done(`${document.getElementById('read').innerText}, the next in ${time} ms`);
-                    return later(work, time, ...rest);
-                }));""");
         holdRequests();
         try {
             refresh();
+            browser.evaluate("""
+                    const later = setTimeout;
+                    void (globalThis.afterRead = new Promise(done => globalThis.setTimeout = (work, time, ...rest) => {
+                        if (work.name === 'refresh') done(`${document.getElementById('read').innerText}, the next in ${time} ms`);
+                        return later(work, time, ...rest);
+                    }));""");
             browser.evaluate("{const now = Date.now(), exact = performance.now();"
                     + " Date.now = () => now + 3000; performance.now = () => exact + 3000}");
         } finally {

@@ -89,7 +89,7 @@ class ElectionTest {
         /** Returns when the replica has seen that the lease is taken. */
         Future<Boolean> waits() {
             Future<Boolean> acquired = inTheBackground(election::acquire);
-            await().atMost(PATIENCE).until(() -> verbs().contains("get"));
+            await().dontCatchUncaughtExceptions().atMost(PATIENCE).until(() -> verbs().contains("get"));
             return acquired;
         }
 
@@ -101,7 +101,7 @@ class ElectionTest {
 
         void awaitRenewals(int more) {
             int before = verbs().size();
-            await().atMost(PATIENCE).until(() -> verbs().size() >= before + more);
+            await().dontCatchUncaughtExceptions().atMost(PATIENCE).until(() -> verbs().size() >= before + more);
         }
     }
 
@@ -175,7 +175,7 @@ class ElectionTest {
         assertThat(lease().get().getMetadata().getLabels()).containsEntry("team", "search");
 
         lease().delete();
-        await().atMost(PATIENCE).until(() -> lease().get() != null);
+        await().dontCatchUncaughtExceptions().atMost(PATIENCE).until(() -> lease().get() != null);
         leader.awaitRenewals(5);
 
         assertThat(lease().get().getSpec().getHolderIdentity()).isEqualTo("first");

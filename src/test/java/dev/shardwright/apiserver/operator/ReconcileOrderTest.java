@@ -116,7 +116,7 @@ class ReconcileOrderTest {
 
         reconciler.signal.changed(new ResourceID(withEvent, namespace));
         change(changed);
-        await().atMost(LONG).until(() -> updated.contains(changed));
+        await().dontCatchUncaughtExceptions().atMost(LONG).until(() -> updated.contains(changed));
 
         assertThat(firstReconciles().subList(1, 3)).containsExactly(changed, withEvent);
     }
@@ -163,7 +163,8 @@ class ReconcileOrderTest {
         operator.start();
         EventProcessor<?> events =
                 ((Controller<?>) operator.getRegisteredControllers().iterator().next()).getEventProcessor();
-        await().atMost(LONG)
+        await().dontCatchUncaughtExceptions()
+                .atMost(LONG)
                 .until(() -> !reconciler.order.isEmpty()
                         && NAMES.stream().allMatch(name -> events.isUnderProcessing(new ResourceID(name, namespace))));
     }
@@ -171,7 +172,7 @@ class ReconcileOrderTest {
     /** Lets the reconciles run until each cluster has had one. */
     private List<String> firstReconciles() {
         reconciler.goOn.complete(null);
-        await().atMost(LONG).until(() -> reconciler.order.containsAll(NAMES));
+        await().dontCatchUncaughtExceptions().atMost(LONG).until(() -> reconciler.order.containsAll(NAMES));
         return reconciler.order.stream().distinct().toList();
     }
 

@@ -90,7 +90,7 @@ class LauncherTest {
     }
 
     private void awaitCache() {
-        await().until(() -> Files.exists(folder.resolve(CACHE)));
+        await().dontCatchUncaughtExceptions().until(() -> Files.exists(folder.resolve(CACHE)));
     }
 
     private Kubectl plugin(String... arguments) {

@@ -108,6 +108,7 @@ class TargetClustersTest {
         }
         four.await();
         Awaitility.await("the other requests wait too")
+                .dontCatchUncaughtExceptions()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> threads.stream().noneMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
         release.countDown();

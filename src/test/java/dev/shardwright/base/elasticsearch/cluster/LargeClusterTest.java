@@ -49,7 +49,8 @@ class LargeClusterTest {
                     LARGE,
                     new Target(List.of(server.endpoint("data-0.es")), false, "op", "pw", List.of(), Optional.empty()),
                     PollMode.CHANGING);
-            await().atMost(Duration.ofMinutes(2))
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofMinutes(2))
                     .until(() -> monitor.facts(LARGE).known().isPresent()
                             || monitor.facts(LARGE).pollFailure().isPresent());
             ElasticsearchFacts facts = monitor.facts(LARGE);

@@ -79,7 +79,7 @@ class ConnectingLimitTest {
 
     private static Thread blocked(Runnable work) {
         Thread thread = Thread.ofVirtual().start(work);
-        await().until(() -> thread.getState() == Thread.State.WAITING);
+        await().dontCatchUncaughtExceptions().until(() -> thread.getState() == Thread.State.WAITING);
         return thread;
     }
 }

@@ -43,7 +43,9 @@ class RunningReconcilesTest {
         begin();
         FutureTask<Boolean> ended = new FutureTask<>(() -> reconciles.awaitEnd(Duration.ofHours(1)));
         Thread waiting = Thread.ofPlatform().daemon().start(ended);
-        await().atMost(Duration.ofMinutes(1)).until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+        await().dontCatchUncaughtExceptions()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
         end();
         assertThat(ended).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
     }

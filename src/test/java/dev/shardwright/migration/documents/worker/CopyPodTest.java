@@ -133,7 +133,7 @@ class CopyPodTest {
                 IntStream.range(0, hot).forEach(i -> job.source.put(FROM, key("d" + i), content));
             }
         };
-        job.order(task).done();
+        job.order(task).doneWithin(10, changes::get);
         assertThat(changes).hasPositiveValue();
 
         job.target.before = (request, index) -> {};
@@ -280,7 +280,8 @@ class CopyPodTest {
         answer("d5", new WriteResult(Effect.FAILED, "exception: inference has failed"));
         job.order(Task.Copy);
 
-        await().until(() -> job.log.stream().anyMatch(line -> line.contains("fails to write document \"d5\"")));
+        await().dontCatchUncaughtExceptions()
+                .until(() -> job.log.stream().anyMatch(line -> line.contains("fails to write document \"d5\"")));
 
         job.source.delete(FROM, key("d5"));
         job.done().assertEqual();
@@ -303,7 +304,7 @@ class CopyPodTest {
             }
         };
 
-        await().until(() -> attempts.get() > 3);
+        await().dontCatchUncaughtExceptions().until(() -> attempts.get() > 3);
 
         assertThat(states).containsOnly(State.Refused);
     }

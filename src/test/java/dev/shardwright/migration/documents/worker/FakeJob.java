@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -61,7 +62,10 @@ final class FakeJob implements AutoCloseable {
 
     private void stop(int pod) {
         pods[pod].interrupt();
-        await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> !pods[pod].isAlive());
+        await().dontCatchUncaughtExceptions()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !pods[pod].isAlive());
     }
 
     void fill(int documents) {
@@ -117,21 +121,42 @@ final class FakeJob implements AutoCloseable {
     }
 
     private List<CopyReport> awaitReports(Predicate<List<CopyReport>> wanted) {
-        return await().atMost(Duration.ofSeconds(30))
+        return await().dontCatchUncaughtExceptions()
+                .atMost(Duration.ofSeconds(30))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(2))
                 .until(() -> answered(reports()), wanted);
     }
 
     FakeJob done() {
-        awaitReports(all -> all.size() == pods.length && all.stream().allMatch(one -> one.state() == State.Done));
+        awaitReports(this::areDone);
         return this;
+    }
+
+    /** Waits until a long order is done. Only each of its rounds has a deadline, so a slow machine changes nothing. */
+    void doneWithin(int mostRounds, IntSupplier rounds) {
+        List<CopyReport> reports = List.of();
+        while (!areDone(reports)) {
+            int before = rounds.getAsInt();
+            assertThat(before).as("rounds").isLessThanOrEqualTo(mostRounds);
+            reports = awaitReports(all -> areDone(all) || rounds.getAsInt() > before);
+        }
+    }
+
+    private boolean areDone(List<CopyReport> reports) {
+        return reports.size() == pods.length && reports.stream().allMatch(one -> one.state() == State.Done);
     }
 
     /** Waits until the pods have sent so many more requests to the target. */
     void awaitRequests(int more) {
         long wanted = target.requests.get() + more;
-        await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> target.requests.get() >= wanted);
+        for (long sent = wanted - more; sent < wanted; sent = target.requests.get()) {
+            long before = sent;
+            await().dontCatchUncaughtExceptions()
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> target.requests.get() > before);
+        }
     }
 
     /** Waits until a pod reports this state, and returns its problem. */
