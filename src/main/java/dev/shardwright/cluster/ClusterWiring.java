@@ -79,7 +79,7 @@ final class ClusterWiring implements AutoCloseable {
             Consumer<ResourceID> changed) {
         ChildCaches caches = new ChildCaches(context);
         ClusterReferences references = new ClusterReferences(context, client);
-        CreationFailures creationFailures = new CreationFailures(context, caches);
+        CreationFailures creationFailures = new CreationFailures(context, caches, clock);
         ObjectEvents events = new ObjectEvents(context, caches);
         sources.addAll(caches.sources());
         sources.add(creationFailures.source());

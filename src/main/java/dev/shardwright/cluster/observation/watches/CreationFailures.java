@@ -12,7 +12,8 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,14 @@ public final class CreationFailures {
     private static final String BY_OBJECT = "uid of the involved object";
     private static final Pattern POD = Pattern.compile("Pod (\\S+) in StatefulSet");
     private final ChildCaches caches;
+    private final FailureTimes times;
 
     private final InformerEventSource<Event, ElasticCluster> source;
 
     /** Creates the cache; the framework starts it. */
-    public CreationFailures(EventSourceContext<ElasticCluster> context, ChildCaches caches) {
+    public CreationFailures(EventSourceContext<ElasticCluster> context, ChildCaches caches, InstantSource clock) {
         this.caches = caches;
+        this.times = new FailureTimes(clock);
         source = new InformerEventSource<>(
                 InformerConfigurations.on(Event.class, ElasticCluster.class)
                         .withName("CreationFailures")
@@ -57,31 +60,40 @@ public final class CreationFailures {
     /** The last such event of each StatefulSet that lacks pods, by its name. */
     public Map<String, Observation.CreationFailure> of(List<StatefulSet> statefulSets) {
         Map<String, Observation.CreationFailure> failures = new HashMap<>();
+        times.forget(event -> source.get(event).isEmpty());
         for (StatefulSet set : statefulSets) {
+            List<Event> unresolved = unresolved(set);
             Integer made = set.getStatus() == null ? null : set.getStatus().getReplicas();
             if (made != null && made >= set.getSpec().getReplicas()) {
                 continue;
             }
-            source.byIndex(BY_OBJECT, set.getMetadata().getUid()).stream()
-                    .filter(event -> !isResolved(event.getMessage(), pod -> caches.get(
-                                    Pod.class, set.getMetadata().getNamespace(), pod)
-                            .isPresent()))
+            unresolved.stream()
                     .max(Comparator.comparing(CreationFailures::time))
-                    .ifPresent(event -> failures.put(set.getMetadata().getName(), failure(event)));
+                    .ifPresent(event -> failures.put(
+                            set.getMetadata().getName(),
+                            new Observation.CreationFailure(times.since(event), event.getMessage())));
         }
         return Map.copyOf(failures);
+    }
+
+    /** The events whose pod does not exist. Records the end of the others. */
+    private List<Event> unresolved(StatefulSet set) {
+        String namespace = set.getMetadata().getNamespace();
+        List<Event> unresolved = new ArrayList<>();
+        for (Event event : source.byIndex(BY_OBJECT, set.getMetadata().getUid())) {
+            if (isResolved(event.getMessage(), pod -> caches.get(Pod.class, namespace, pod)
+                    .isPresent())) {
+                times.ended(event);
+            } else {
+                unresolved.add(event);
+            }
+        }
+        return unresolved;
     }
 
     /** An event stays for an hour. If its pod exists by now, it says nothing about the pods that are missing. */
     static boolean isResolved(String event, Predicate<String> podExists) {
         return POD.matcher(event).results().anyMatch(named -> podExists.test(named.group(1)));
-    }
-
-    private static Observation.CreationFailure failure(Event event) {
-        String first = event.getFirstTimestamp() != null
-                ? event.getFirstTimestamp()
-                : event.getMetadata().getCreationTimestamp();
-        return new Observation.CreationFailure(Instant.parse(first), event.getMessage());
     }
 
     private static String time(Event event) {
