@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation.watches;
 
+import dev.shardwright.base.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
@@ -31,7 +32,7 @@ final class FailureTimes {
     Instant since(Event event) {
         Instant returned = returnedAt.computeIfPresent(
                 ResourceID.fromResource(event), (id, at) -> at.equals(ENDED) ? clock.instant() : at);
-        return returned != null ? returned : Instant.parse(event.getMetadata().getCreationTimestamp());
+        return returned != null ? returned : Timestamps.created(event);
     }
 
     /** Forgets the events that have expired. */
