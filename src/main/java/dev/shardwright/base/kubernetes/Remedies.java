@@ -1,0 +1,62 @@
+package dev.shardwright.base.kubernetes;
+
+import dev.shardwright.api.Remedy;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the commands that a {@link Message} advises, from single words. Each description begins a sentence that the command ends,
+ * such as "To see its log", and names what is lost, if anything.
+ *
+ * @param cluster the name of the ElasticCluster, for the commands of the plugin
+ */
+public record Remedies(String namespace, String cluster) {
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@+,-][A-Za-z0-9_./:@+,=-]*");
+
+    public static Remedies of(HasMetadata cluster) {
+        return new Remedies(
+                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+    }
+
+    /** A command of kubectl in the namespace of an object. */
+    public static Remedy kubectl(HasMetadata object, String description, String... words) {
+        return of(object).kubectl(description, words);
+    }
+
+    /** The command that merges these fields, as JSON, into the spec of an object. */
+    public static Remedy patch(HasMetadata object, String description, String kind, String spec) {
+        String name = object.getMetadata().getName();
+        return kubectl(object, description, "patch", kind, name, "--type", "merge", "-p", "{\"spec\":" + spec + "}");
+    }
+
+    /** A command with exactly these words, for one that has no namespace. */
+    public static Remedy command(String description, List<String> words) {
+        return new Remedy(
+                description, words, words.stream().map(Remedies::quoted).collect(Collectors.joining(" ")));
+    }
+
+    /** A command of kubectl. The namespace comes last, or before a {@code --}. */
+    public Remedy kubectl(String description, String... words) {
+        List<String> all = new ArrayList<>(List.of("kubectl"));
+        all.addAll(List.of(words));
+        all.addAll(all.contains("--") ? all.indexOf("--") : all.size(), List.of("-n", namespace));
+        return command(description, all);
+    }
+
+    /** A command of the kubectl plugin for the cluster. */
+    public Remedy plugin(String description, String command, String... arguments) {
+        return kubectl(
+                description,
+                Stream.concat(Stream.of("shardwright", command, cluster), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    /** One word for a shell, whatever the text contains. */
+    public static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}
