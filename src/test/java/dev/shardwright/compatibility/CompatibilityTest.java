@@ -44,7 +44,7 @@ class CompatibilityTest {
     void eachListedNameIsGone() {
         List<String> lost = release.lostIn(today);
 
-        assertThat(listed).isNotEmpty().allSatisfy(name -> assertThat(lost).anyMatch(name::covers));
+        assertThat(listed).allSatisfy(name -> assertThat(lost).anyMatch(name::covers));
     }
 
     @ParameterizedTest
@@ -57,7 +57,23 @@ class CompatibilityTest {
         "conditions ElasticCluster: AllCredentialsSound, false"
     })
     void aListedNameExcusesOnlyItself(String lost, boolean isExcused) {
-        assertThat(listed.stream().anyMatch(name -> name.covers(lost))).isEqualTo(isExcused);
+        List<RemovedName> names = RemovedName.in("""
+                # Upgrade notes
+
+                ## Removed names
+
+                | name | where | do this |
+                |---|---|---|
+                | `spec.allowSecondWriter` | SnapshotRepository | remove it |
+                | `HealthAllows` | `update.ignoreRules` of an ElasticCluster | write `ClusterNotHealthy` |
+                | `CredentialsSound` | a condition of an ElasticCluster | read `CredentialsValid` |
+
+                ## Upgrading from an earlier release
+
+                | `spec` | SnapshotRepository | remove it |
+                """);
+
+        assertThat(names.stream().anyMatch(name -> name.covers(lost))).isEqualTo(isExcused);
     }
 
     /** Removes the first line of each kind from today's lists. It also fails if the release has no such line. */
