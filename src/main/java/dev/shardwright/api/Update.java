@@ -62,8 +62,8 @@ public record Update(
 
         @Reported
         @JsonPropertyDescription("Auto (the default): before the first running node stops for a changed pod template,"
-                + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. Required:"
-                + " a change that could not be tried waits too. Never:"
+                + " the operator starts Elasticsearch from it in a trial pod. If that fails, no node stops. An image"
+                + " of unknown version also waits if it could not be tried. Required: each such change waits. Never:"
                 + " nodes restart without a trial.")
         TrialPolicy trial,
 

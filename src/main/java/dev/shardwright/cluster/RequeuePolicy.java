@@ -138,7 +138,8 @@ final class RequeuePolicy {
 
     private static boolean isChanging(ReconcileResult report) {
         return report.plan().changesNodes()
-                || !report.plan().trials().havePassed()
+                || (!report.plan().trials().havePassed()
+                        && !report.cluster().getSpec().hibernate())
                 || !report.seen().volumeHosts().isEmpty()
                 || report.credentials().rotating()
                 || report.plan().problems().stream().anyMatch(p -> p.reason() == ConditionReason.KibanaRestarting)

@@ -21,6 +21,8 @@ class TrialStoriesTest {
     private static final String POOLS = "master: 1, data: 2";
     private static final String MISTAKE = "config: {simulated.invalid: true}";
     private static final String SETTING = "config: {search.max_buckets: 100}";
+    private static final String OWN_IMAGE = "image: search:build-42";
+    private static final String NO_HOST = "size: 1Gi}, podTemplate: {spec: {nodeSelector: {disk: none}}}";
     private static final long MINUTE = 60_000;
 
     @Test
@@ -159,6 +161,52 @@ class TrialStoriesTest {
             assertThat(d.awaitStalled("TrialFailed")).contains("is Required, but the trial pod was not scheduled");
             d.advance(20 * MINUTE);
             assertThat(nodes(d)).isEqualTo(before);
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void imageOfUnknownVersionWaitsForItsTrial() {
+        story(d -> {
+            List<String> before = nodes(d);
+            d.apply(spec(POOLS, OWN_IMAGE).replace("size: 1Gi}", NO_HOST));
+            assertThat(d.awaitStalled("TrialFailed"))
+                    .contains(
+                            "only a trial shows which version of Elasticsearch search:build-42 has",
+                            "the trial pod was not scheduled",
+                            "spec.update.trial: Never");
+            d.advance(20 * MINUTE);
+            assertThat(nodes(d)).isEqualTo(before);
+            d.apply(spec(POOLS));
+            d.settle();
+            assertThat(nodes(d)).isEqualTo(before);
+        });
+    }
+
+    @Test
+    void trialOfOnePoolShowsTheVersionOfTheImageForAll() {
+        story(d -> {
+            d.apply(spec(POOLS, OWN_IMAGE).replace("[data], storage: {size: 1Gi}", "[data], storage: {" + NO_HOST));
+            d.await("a node that waits for a host", world -> world.member("es-data-1")
+                    .isEmpty());
+            d.apply(spec(POOLS));
+        });
+    }
+
+    @Test
+    void clusterWakesAsItWasIfItGotAnImageOfUnknownVersionMeanwhile() {
+        story(d -> {
+            d.apply(spec(POOLS, "hibernate: true"));
+            d.await("no pods", world -> world.store().list(Pod.class).isEmpty());
+            d.apply(spec(POOLS, OWN_IMAGE, "hibernate: true").replace("size: 1Gi}", NO_HOST));
+            d.advance(MINUTE);
+            assertThat(d.world().resource().condition("Reconciling", "True")).isEmpty();
+            assertThat(d.world().resource().condition("Stalled", "True")).isEmpty();
+
+            d.apply(spec(POOLS, OWN_IMAGE).replace("size: 1Gi}", NO_HOST));
+
+            d.await("all nodes", world -> world.elasticsearch().liveMembers().size() == 3);
+            assertThat(d.awaitStalled("TrialFailed")).contains("only a trial shows");
             d.apply(spec(POOLS));
         });
     }

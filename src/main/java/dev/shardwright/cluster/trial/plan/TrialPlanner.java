@@ -21,6 +21,7 @@ import dev.shardwright.cluster.plan.context.Trials.Trial;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.resources.pod.ForeignScripts;
+import dev.shardwright.cluster.resources.pod.ImageName;
 import dev.shardwright.cluster.trial.resources.TrialControlRule;
 import dev.shardwright.cluster.trial.resources.TrialPod;
 import dev.shardwright.cluster.trial.resources.TrialRecord;
@@ -59,15 +60,23 @@ public final class TrialPlanner {
     private final TrialRecord record;
     private final Optional<Result> result;
 
+    /** The changed image, if only the trial of this pool can still show its version. */
+    private final Optional<String> unknownImage;
+
     /** The trial pods that are still needed after this reconcile. */
     private final List<Pod> needed = new ArrayList<>();
 
     private TrialPlanner(
-            ElasticCluster cluster, Observation seen, NodePool pool, String wanted, List<NodeView> all, Instant now) {
+            ElasticCluster cluster,
+            Observation seen,
+            NodePool pool,
+            Map<String, String> revisions,
+            List<NodeView> all,
+            Instant now) {
         this.cluster = cluster;
         this.seen = seen;
         this.pool = pool;
-        this.wanted = wanted;
+        this.wanted = revisions.get(pool.name());
         this.now = now;
         this.set = seen.statefulSet(pool.name());
         int running = set.map(existing -> existing.getSpec().getReplicas()).orElse(0);
@@ -77,6 +86,19 @@ public final class TrialPlanner {
                 .toList();
         this.record = set.map(TrialRecord::of).orElse(TrialRecord.EMPTY);
         this.result = record.resultOf(wanted);
+        this.unknownImage = set.flatMap(existing -> UnknownImageRule.of(
+                        cluster.getSpec(), pool, existing.getSpec().getTemplate()))
+                .filter(image -> !hasStarted(image, revisions));
+    }
+
+    /** Whether a pool has started with its wanted template, and that has this image. One trial shows the version for all. */
+    private boolean hasStarted(String image, Map<String, String> revisions) {
+        return cluster.getSpec().nodePools().stream()
+                .filter(any -> ImageName.ownOf(cluster.getSpec(), any).equals(Optional.of(image)))
+                .anyMatch(any -> seen.statefulSet(any.name())
+                        .map(TrialRecord::of)
+                        .filter(known -> known.started().contains(revisions.get(any.name())))
+                        .isPresent());
     }
 
     /** @param revisions the revision that the spec requires, by pool */
@@ -89,11 +111,11 @@ public final class TrialPlanner {
         List<Trial> trials = new ArrayList<>();
         List<Pod> obsolete = new ArrayList<>(seen.trialPods());
         List<TrialPlanner> planners = cluster.getSpec().nodePools().stream()
-                .map(pool -> new TrialPlanner(cluster, seen, pool, revisions.get(pool.name()), nodes, now))
+                .map(pool -> new TrialPlanner(cluster, seen, pool, revisions, nodes, now))
                 .toList();
         boolean anyPoolHasSomethingToLose = planners.stream().anyMatch(TrialPlanner::hasSomethingToLose);
         for (TrialPlanner planner : planners) {
-            (cluster.getSpec().hibernate() ? planner.knownFailure() : planner.trial(anyPoolHasSomethingToLose))
+            (cluster.getSpec().hibernate() ? planner.whileHibernated() : planner.trial(anyPoolHasSomethingToLose))
                     .ifPresent(trials::add);
             obsolete.removeAll(planner.needed);
         }
@@ -136,7 +158,7 @@ public final class TrialPlanner {
     }
 
     private boolean isRequired() {
-        return cluster.getSpec().update().trial() == TrialPolicy.Required;
+        return cluster.getSpec().update().trial() == TrialPolicy.Required || unknownImage.isPresent();
     }
 
     /** A refused template reaches no StatefulSet, also while its nodes are down or hibernated. */
@@ -145,8 +167,16 @@ public final class TrialPlanner {
                 .map(last -> trial(last, Optional.empty()));
     }
 
+    /** An image of unknown version waits for its trial too, so the cluster wakes with the image that it had. */
+    private Optional<Trial> whileHibernated() {
+        return knownFailure()
+                .or(() -> unknownImage.map(
+                        image -> new Trial(pool, State.Running, "", true, Optional.empty(), List.of())));
+    }
+
     private Optional<Trial> trial(boolean anyPoolHasSomethingToLose) {
         if (knownFailure().isEmpty()
+                && unknownImage.isEmpty()
                 && !(anyPoolHasSomethingToLose && nodes.stream().anyMatch(this::isOutdated))) {
             return Optional.empty();
         }
@@ -312,7 +342,12 @@ public final class TrialPlanner {
             return new Trial(
                     pool,
                     State.Failed,
-                    "spec.update.trial is Required, but " + last.message(),
+                    unknownImage
+                                    .map(image ->
+                                            "an upgrade without a snapshot cannot be undone, and only a trial shows"
+                                                    + " which version of Elasticsearch " + image + " has")
+                                    .orElse("spec.update.trial is Required")
+                            + ", but " + last.message(),
                     keepsTemplate(),
                     step,
                     List.of());
