@@ -967,8 +967,8 @@ spec:
                     \ the repository is registered again."
                   type: string
                 remedies:
-                  description: "Each command that the messages of this status advise,\
-                    \ once. Programs read this, and not the messages."
+                  description: "The commands that the messages of this status advise.\
+                    \ Programs read this, and not the messages."
                   items:
                     properties:
                       command:
@@ -978,11 +978,11 @@ spec:
                         type: array
                       description:
                         description: "What the command does, and what that costs.\
-                          \ Absent if a message says it."
+                          \ Absent if an earlier release has written it."
                         type: string
                       text:
                         description: The command as the messages of this status write
-                          it. Absent if it has a description.
+                          it. Absent in a refusal.
                         type: string
                     type: object
                   type: array

@@ -123,7 +123,13 @@ public record ElasticClusterStatus(
     }
 
     @Override
-    public Stream<String> otherMessages() {
+    @com.fasterxml.jackson.annotation.JsonProperty(
+            access = com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY)
+    public List<Remedy> remedies() {
+        return MessageCommands.in(Stream.concat(conditions.stream().map(Condition::getMessage), otherMessages()));
+    }
+
+    private Stream<String> otherMessages() {
         return Stream.of(
                         Stream.ofNullable(verdict).flatMap(Verdict::messages),
                         Stream.of(waitingFor),

@@ -2,18 +2,20 @@ package dev.shardwright.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Comparator;
 import java.util.List;
 
 /** One way out of a problem. Clients show it, and quote its words for their shell. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Remedy(
-        @JsonPropertyDescription("What the command does, and what that costs. Absent if a message says it.")
+        @JsonPropertyDescription(
+                "What the command does, and what that costs. Absent if an earlier release has written it.")
         String description,
 
         @JsonPropertyDescription("The command, as a list of words without quotes.")
         List<String> command,
 
-        @JsonPropertyDescription("The command as the messages of this status write it. Absent if it has a description.")
+        @JsonPropertyDescription("The command as the messages of this status write it. Absent in a refusal.")
         String text) {
 
     public Remedy {
@@ -22,5 +24,27 @@ public record Remedy(
 
     public Remedy(String description, List<String> command) {
         this(description, command, null);
+    }
+
+    /** How a message names this remedy. Without a description, which earlier releases did not store, it is only the command. */
+    public String sentence() {
+        return description == null ? text : description + ": " + text;
+    }
+
+    /** Those of these remedies that a message names, in its order. The message can be null. */
+    public static List<Remedy> namedIn(String message, List<Remedy> remedies) {
+        return remedies.stream()
+                .filter(remedy -> remedy.positionIn(message) >= 0)
+                .distinct()
+                .sorted(Comparator.comparingInt(remedy -> remedy.positionIn(message)))
+                .toList();
+    }
+
+    /** A sentence must be whole, because one command can be the beginning of another. */
+    private int positionIn(String message) {
+        if (message == null || text == null) {
+            return -1;
+        }
+        return description == null ? message.indexOf(text) : (message + ". ").indexOf(sentence() + ". ");
     }
 }

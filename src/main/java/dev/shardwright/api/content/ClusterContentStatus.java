@@ -3,8 +3,10 @@ package dev.shardwright.api.content;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -50,7 +52,9 @@ public record ClusterContentStatus(
         @JsonPropertyDescription(
                 "Ready: the cluster has everything in the spec. Reconciling: the operator works or waits. Stalled: you"
                         + " must do something.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
     public ClusterContentStatus {
         changes = Copies.of(changes);
@@ -58,6 +62,7 @@ public record ClusterContentStatus(
         warnings = Copies.of(warnings);
         settings = Copies.of(settings);
         indices = Copies.of(indices);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 }

@@ -3,8 +3,9 @@ package dev.shardwright.api.kibana;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.shardwright.api.Copies;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
@@ -43,10 +44,13 @@ public record KibanaStatus(
 
         @JsonPropertyDescription(
                 "Ready: all pods answer requests. Reconciling: a change is in progress. Stalled: a user must do something.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public KibanaStatus {
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 }

@@ -3,8 +3,10 @@ package dev.shardwright.api.lifecycle;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -42,13 +44,16 @@ public record IndexLifecycleStatus(
         List<DeletedIndex> deleted,
 
         @JsonPropertyDescription("Ready: the rules can be applied to all indices that match.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
     public IndexLifecycleStatus {
         next = Copies.of(next);
         kept = Copies.of(kept);
         deletions = deletions == null ? Integer.valueOf(0) : deletions;
         deleted = Copies.of(deleted);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 }

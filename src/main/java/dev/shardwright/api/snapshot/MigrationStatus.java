@@ -3,8 +3,10 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -98,7 +100,9 @@ public record MigrationStatus(
                 "Copied: the first copy is complete. Succeeded: the Migration is complete. SourceWritable: False"
                         + " while the cutover blocks writes to the source, and Unknown until the source has confirmed that; absent before the"
                         + " first block.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public MigrationStatus {
@@ -107,7 +111,8 @@ public record MigrationStatus(
         removedOnSource = Copies.of(removedOnSource);
         operationsAtSwitch = Copies.of(operationsAtSwitch);
         pendingPolicies = Copies.of(pendingPolicies);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 
     /** The result of the checks before the start. */

@@ -3,9 +3,11 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -116,7 +118,9 @@ public record RestoreStatus(
         @JsonPropertyDescription(
                 "Succeeded: True if the indices were restored and compared, False if it ended in another way,"
                         + " Unknown until it has ended.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public RestoreStatus {
@@ -125,17 +129,13 @@ public record RestoreStatus(
         overridden = Copies.of(overridden);
         leftOut = Copies.of(leftOut);
         paused = Copies.of(paused);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(
+                conditions, remedies, Stream.ofNullable(lifecycles).map(Lifecycles::resume));
     }
 
     public static RestoreStatus none() {
         return RestoreStatusBuilder.builder().build();
-    }
-
-    @Override
-    public Stream<String> otherMessages() {
-        return Stream.of(
-                waitingFor, refusal == null ? null : refusal.cause(), lifecycles == null ? null : lifecycles.resume());
     }
 
     public RestoreStatusBuilder toBuilder() {

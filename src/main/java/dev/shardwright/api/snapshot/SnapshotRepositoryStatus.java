@@ -3,11 +3,13 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RedIndices;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -85,14 +87,17 @@ public record SnapshotRepositoryStatus(
                 "Ready: registered, verified by every node of the cluster, and its snapshots can be read."
                         + " Trusted: False while all its snapshots are in doubt, otherwise absent."
                         + " Stalled: a user must do something.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     @Legacy(upTo = "e168811", partly = true)
     public SnapshotRepositoryStatus {
         // Null is kept. It means that an earlier release, which did not know this field, wrote the status.
         ownRegistrations = ownRegistrations == null ? null : Copies.of(ownRegistrations);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 
     /** A copy of this status with these digests of the operator's own registrations. */

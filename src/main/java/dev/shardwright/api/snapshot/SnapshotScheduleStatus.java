@@ -3,8 +3,9 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.shardwright.api.Copies;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -75,11 +76,14 @@ public record SnapshotScheduleStatus(
                 "Ready: the schedule is valid and its repository is ready. Protected: the last run that has ended"
                         + " was successful, and its snapshot exists and is not in doubt. It is False once a suspended"
                         + " schedule has left out two runs.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public SnapshotScheduleStatus {
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 
     /** A copy of this status that records that the indices of a drill were deleted. */

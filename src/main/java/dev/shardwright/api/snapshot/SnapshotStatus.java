@@ -3,8 +3,10 @@ package dev.shardwright.api.snapshot;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -71,12 +73,15 @@ public record SnapshotStatus(
                 + " shards, Unknown until it has ended. Expired: the retention of the SnapshotSchedule deletes the"
                 + " snapshot from the repository, and then this resource; the status of the schedule says what"
                 + " that waits for. Trusted: False while it is in doubt, otherwise absent.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public SnapshotStatus {
         failures = Copies.of(failures);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 
     public static SnapshotStatus none() {

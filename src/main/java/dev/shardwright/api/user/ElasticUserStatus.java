@@ -3,8 +3,10 @@ package dev.shardwright.api.user;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 
@@ -33,11 +35,14 @@ public record ElasticUserStatus(
         @JsonPropertyDescription(
                 "Ready: every node accepts the login in the Secret, and all roles exist. Reconciling: a"
                         + " change is in progress. Stalled: a user must do something.")
-        List<Condition> conditions)
+        List<Condition> conditions,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public ElasticUserStatus {
         missingRoles = Copies.of(missingRoles);
-        conditions = Copies.of(conditions);
+        conditions = AdvisedCondition.all(conditions, remedies);
+        remedies = AdvisedCondition.remedies(conditions);
     }
 }

@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.target.Trust;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.secrets.NamedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class ExternalCluster {
                     external.url(),
                     Target.outside(url, authentication(external, url, secrets, identity), trust(external, secrets))));
         } catch (MissingException e) {
-            return new LinkState.Unusable(e.reason, e.getMessage());
+            return new LinkState.Unusable(e.reason, e.explanation);
         } catch (IllegalArgumentException e) {
             return new LinkState.Unusable(ConnectionReason.InvalidSpec, "external: " + e.getMessage());
         }
@@ -86,9 +87,10 @@ public final class ExternalCluster {
             return new Authentication.None();
         }
         Secret secret = secret(CREDENTIALS, name, secrets);
-        Optional<String> refusal = CredentialsRule.refusal(secret, url);
+        Optional<Message> refusal = CredentialsRule.refusal(secret, url);
         if (refusal.isPresent()) {
-            throw new MissingException(ConnectionReason.CredentialsRefused, CREDENTIALS + ": " + refusal.get());
+            throw new MissingException(
+                    ConnectionReason.CredentialsRefused, refusal.get().withCause(cause -> CREDENTIALS + ": " + cause));
         }
         Authentication authentication = read(name, NamedSecrets.text(secret));
         Optional<String> notAllowed =
@@ -139,10 +141,16 @@ public final class ExternalCluster {
         private static final long serialVersionUID = 1L;
 
         private final transient ConnectionReason reason;
+        private final transient Message explanation;
 
         MissingException(ConnectionReason reason, String message) {
-            super(message);
+            this(reason, Message.of(message));
+        }
+
+        MissingException(ConnectionReason reason, Message message) {
+            super(message.text());
             this.reason = reason;
+            this.explanation = message;
         }
     }
 }

@@ -4,7 +4,8 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.connection.directory.PausedLogins;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 
@@ -55,8 +56,9 @@ final class LinkRule {
         }
         return new LinkState.Unusable(
                 ConnectionReason.Unreachable,
-                "the operator has no nodes or no login for " + name + ": see "
-                        + new ClusterCommands(id.getNamespace().orElseThrow(), id.getName()).plugin("why"));
+                Message.of(
+                        "the operator has no nodes or no login for " + name,
+                        new Remedies(id.getNamespace().orElseThrow(), id.getName()).plugin("To see the cause", "why")));
     }
 
     static LinkState restoring(ResourceID id, boolean isStandby) {

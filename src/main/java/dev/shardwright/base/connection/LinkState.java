@@ -2,6 +2,7 @@ package dev.shardwright.base.connection;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.NotKnownYetException;
 import dev.shardwright.base.workflow.WaitingException;
 import java.util.Optional;
@@ -18,9 +19,18 @@ public sealed interface LinkState {
      * The cluster is missing, has not formed, is hibernated, or its credentials cannot be used.
      *
      * @param reason which of these it is. It is the reason of the condition
-     * @param message the cause, and what to do
+     * @param explanation the cause, and what to do
      */
-    record Unusable(Reason reason, String message) implements LinkState {}
+    record Unusable(Reason reason, Message explanation) implements LinkState {
+        public Unusable(Reason reason, String message) {
+            this(reason, Message.of(message));
+        }
+
+        /** The explanation as text, for a terminal or a log. */
+        public String message() {
+            return explanation.text();
+        }
+    }
 
     /** The cluster, if requests can be sent to it. */
     default Optional<ClusterEndpoint> asOptional() {

@@ -1,9 +1,13 @@
 package dev.shardwright.base.kubernetes;
 
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.Remedy;
 import dev.shardwright.base.util.ShortText;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +24,9 @@ public record Message(String cause, String advice, List<Remedy> remedies) {
     /** A cause is never shortened below this length, however long its advice is. */
     private static final int SHORTEST_CAUSE = 200;
 
+    /** The API allows 32768 characters in a condition. Remedies beyond this length are left out, each as a whole. */
+    private static final int LONGEST_REMEDIES = 16_000;
+
     public Message {
         remedies = remedies.stream().distinct().toList();
     }
@@ -32,18 +39,29 @@ public record Message(String cause, String advice, List<Remedy> remedies) {
         return new Message(cause, advice, List.of(remedies));
     }
 
+    /** The message of a condition, of this resource or of another one. */
+    public static Message of(Condition condition) {
+        return stored(Objects.requireNonNullElse(condition.getMessage(), ""), AdvisedCondition.remediesOf(condition));
+    }
+
     /**
-     * A text that a status has stored, with the remedies of that status which it names.
+     * A text that a status has stored, with the remedies of that status which it names. A command without a description stays
+     * text: an earlier release may have taken it from a log.
      *
      * @param remedies all those of the status
      */
     public static Message stored(String text, List<Remedy> remedies) {
-        return new Message(
-                text,
-                "",
-                remedies.stream()
-                        .filter(remedy -> remedy.text() != null && text.contains(remedy.text()))
-                        .toList());
+        List<Remedy> named = Remedy.namedIn(text, remedies).stream()
+                .filter(remedy -> remedy.description() != null)
+                .toList();
+        if (named.isEmpty()) {
+            return of(text);
+        }
+        String cause = text + ". ";
+        for (Remedy remedy : named) {
+            cause = cause.replace(remedy.sentence() + ". ", "");
+        }
+        return new Message(cause.strip(), "", named);
     }
 
     /** One message for several: all causes, then each advice and each remedy once. */
@@ -72,26 +90,32 @@ public record Message(String cause, String advice, List<Remedy> remedies) {
 
     /** The cause, the advice, and each remedy as "description: command". */
     public String text() {
-        return textWith(cause);
+        return sentences(
+                Stream.concat(Stream.of(cause, advice), remedies.stream().map(Remedy::sentence)));
     }
 
-    /** The text in about this length. Only the cause is shortened, so the way out is always complete. */
+    /** The text in about this length. The cause is shortened, and never the advice or a command. */
     public String text(int longest) {
-        String whole = text();
-        if (whole.length() <= longest) {
-            return whole;
+        if (text().length() <= longest) {
+            return text();
         }
-        return textWith(ShortText.of(
-                cause, Math.max(SHORTEST_CAUSE, longest - textWith("").length() - 2)));
+        Message wayOut = new Message("", advice, fittingRemedies());
+        int room = Math.max(
+                SHORTEST_CAUSE,
+                wayOut.text().isEmpty() ? longest : longest - wayOut.text().length() - 2);
+        return wayOut.withCause(none -> ShortText.of(cause, room)).text();
     }
 
-    /** A stored text in the cause has its commands already, unless it was shortened. */
-    private String textWith(String shownCause) {
-        return sentences(Stream.concat(
-                Stream.of(shownCause, advice),
-                remedies.stream()
-                        .map(remedy -> remedy.description() + ": " + remedy.text())
-                        .filter(sentence -> !shownCause.contains(sentence))));
+    private List<Remedy> fittingRemedies() {
+        List<Remedy> fitting = new ArrayList<>();
+        int length = 0;
+        for (Remedy remedy : remedies) {
+            length += remedy.sentence().length();
+            if (length <= LONGEST_REMEDIES) {
+                fitting.add(remedy);
+            }
+        }
+        return fitting;
     }
 
     private static String sentences(Stream<String> parts) {

@@ -33,6 +33,11 @@ public record Remedies(String namespace, String cluster) {
         return kubectl(object, description, "patch", kind, name, "--type", "merge", "-p", "{\"spec\":" + spec + "}");
     }
 
+    /** The command that lets the cluster of a SnapshotRepository write in the place of another one. */
+    public static Remedy succession(HasMetadata repository, String description, String writer) {
+        return patch(repository, description, "esrepo", "{\"succeeds\":\"" + writer + "\"}");
+    }
+
     /** A command with exactly these words, for one that has no namespace. */
     public static Remedy command(String description, List<String> words) {
         return new Remedy(
@@ -53,6 +58,23 @@ public record Remedies(String namespace, String cluster) {
                 description,
                 Stream.concat(Stream.of("shardwright", command, cluster), Stream.of(arguments))
                         .toArray(String[]::new));
+    }
+
+    /**
+     * The two steps that delete the cluster with all its data. No single command can, because the ElasticCluster does not have the
+     * label of its claims.
+     *
+     * @param goal begins the first description, such as "To start again"
+     */
+    public List<Remedy> deletionWithClaims(String goal) {
+        return List.of(
+                kubectl(goal + ", first delete the cluster (step 1 of 2)", "delete", "esc", cluster),
+                kubectl(
+                        "Then delete its volumes, which loses all data of " + cluster + " for good (step 2 of 2)",
+                        "delete",
+                        "pvc",
+                        "-l",
+                        Labels.CLUSTER + "=" + cluster));
     }
 
     /** One word for a shell, whatever the text contains. */

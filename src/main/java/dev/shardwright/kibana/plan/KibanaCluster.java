@@ -33,7 +33,8 @@ public record KibanaCluster(LinkState link, Optional<KibanaLogin> login, Optiona
     public static KibanaCluster of(Kibana kibana, LinkState link) {
         boolean isExternal = kibana.getSpec().clusterRef() == null;
         if (link instanceof LinkState.Unusable(var reason, var message)) {
-            return refused(link, reason(reason, isExternal), message);
+            return new KibanaCluster(
+                    link, Optional.empty(), Optional.of(new ResourceFinding(reason(reason, isExternal), message)));
         }
         if (isExternal && link instanceof LinkState.Usable(var endpoint)) {
             return external(link, endpoint.target().authentication());

@@ -9,6 +9,7 @@ import dev.shardwright.kibana.plan.rules.KibanaConditions;
 import dev.shardwright.kibana.resources.KibanaObjects;
 import dev.shardwright.kibana.resources.Rendering;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -60,7 +61,8 @@ public record KibanaStatusFactory(Optional<KibanaStatus> status, Duration next) 
                 isComplete ? current.map(Rendering::trustedAuthorities).orElse(null) : null,
                 conditions.waitingSince(),
                 conditions.progress(),
-                conditions.all());
+                conditions.all(),
+                List.of());
     }
 
     private static String address(KibanaView view) {

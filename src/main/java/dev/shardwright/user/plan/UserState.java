@@ -5,6 +5,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
@@ -37,7 +38,7 @@ public record UserState(Optional<ResourceFinding> notReady, Optional<ResourceFin
     }
 
     /** The report while the cluster is hibernated. No node checks the login, so only a problem that needs a person stays. */
-    public UserState hibernated(String message) {
+    public UserState hibernated(Message message) {
         boolean needsPerson = open().filter(
                         finding -> finding.isActionNeeded() && finding.reason() != UserReason.NotAccepted)
                 .isPresent();
@@ -54,7 +55,8 @@ public record UserState(Optional<ResourceFinding> notReady, Optional<ResourceFin
         if (stalled.isEmpty()) {
             return all.stream().findFirst();
         }
-        String message = StalledRule.together(stalled.stream().map(ResourceFinding::message));
+        Message message = StalledRule.together(
+                stalled.stream().map(ResourceFinding::explanation).toList());
         return Optional.of(ResourceFinding.stalled(stalled.getFirst().reason(), message));
     }
 
@@ -68,13 +70,14 @@ public record UserState(Optional<ResourceFinding> notReady, Optional<ResourceFin
                 text(issue.flatMap(last -> AccountRule.nextRotation(user, last))),
                 text(account.flatMap(Account::earlierValidUntil)),
                 missingRoles,
-                conditions(user, now));
+                conditions(user, now),
+                List.of());
     }
 
     private List<Condition> conditions(ElasticUser user, Instant now) {
         ResourceFinding ready = notReady.orElseGet(() -> ResourceFinding.waiting(
                 UserReason.Available, "Every node accepts the login in the Secret " + user.secretName()));
-        Condition result = Conditions.of(user, now, READY, ready.readyStatus(), ready.reason(), ready.message());
+        Condition result = Conditions.of(user, now, READY, ready.readyStatus(), ready.reason(), ready.explanation());
         List<ResourceFinding> waits = open().stream().toList();
         return StalledRule.withBoth(user, now, StalledRule.with(user, now, List.of(result), waits));
     }

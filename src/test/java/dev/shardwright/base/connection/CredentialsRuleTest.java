@@ -3,6 +3,7 @@ package dev.shardwright.base.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
+import dev.shardwright.base.kubernetes.Message;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -60,7 +61,10 @@ class CredentialsRuleTest {
     @Test
     void secretWithoutAddressIsRefusedWithTheCommandThatAddsIt() {
         Secret old = new SecretBuilder(secret("")).withData(null).build();
-        assertThat(CredentialsRule.refusal(old, ADDRESS)).get().asString().endsWith("""
+        assertThat(CredentialsRule.refusal(old, ADDRESS).map(Message::text))
+                .get()
+                .asString()
+                .endsWith("""
                 kubectl patch secret login --type merge -p '{"stringData":{"url":"https://es.example.org:9200"}}' -n ns""");
     }
 
@@ -92,7 +96,7 @@ class CredentialsRuleTest {
                                 .build())
                         .endMetadata()
                         .build())) {
-            assertThat(CredentialsRule.refusal(made, ADDRESS))
+            assertThat(CredentialsRule.refusal(made, ADDRESS).map(Message::text))
                     .get()
                     .asString()
                     .contains("the operator created Secret login");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.Remedy;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MessageTest {
@@ -37,6 +38,27 @@ class MessageTest {
 
         assertThat(stored.remedies()).containsExactly(LOG);
         assertThat(stored.text()).isEqualTo(text);
+    }
+
+    @Test
+    void aQuotedCommandIsNotCutWhenTheQuotationIsShortened() {
+        Message quoted = Message.stored(Message.of("a".repeat(700), LOG).text(), List.of(LOG));
+
+        assertThat(quoted.withCause(cause -> cause + " " + "b".repeat(740)).text(1000))
+                .hasSize(1000)
+                .endsWith(LOG.sentence())
+                .containsOnlyOnce("kubectl");
+    }
+
+    @Test
+    void tooManyCommandsForAConditionAreLeftOutAsAWhole() {
+        List<Remedy> all = IntStream.range(0, 2000)
+                .mapToObj(i -> SEARCH.kubectl("To look", "logs", "search-" + i))
+                .toList();
+        String text = new Message("pods end", "", all).text(1500);
+
+        assertThat(text).hasSizeLessThan(32_768).startsWith("pods end. ").endsWith("-n shop");
+        assertThat(Message.stored(text, all).cause()).isEqualTo("pods end.");
     }
 
     @Test

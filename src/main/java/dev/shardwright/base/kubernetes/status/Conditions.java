@@ -1,8 +1,10 @@
 package dev.shardwright.base.kubernetes.status;
 
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortText;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -11,6 +13,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Creates and finds Kubernetes conditions. */
 public final class Conditions {
@@ -21,7 +24,7 @@ public final class Conditions {
 
     private Conditions() {}
 
-    /** A condition with the time of its last change of status. */
+    /** A condition whose message has no command. */
     public static Condition of(
             CustomResource<?, ? extends HasConditions> resource,
             Instant now,
@@ -29,19 +32,37 @@ public final class Conditions {
             String status,
             Reason reason,
             String message) {
+        return of(resource, now, type, status, reason, Message.of(message));
+    }
+
+    /** A condition with the time of its last change of status. The status that gets it also gets the remedies of the message. */
+    public static Condition of(
+            CustomResource<?, ? extends HasConditions> resource,
+            Instant now,
+            String type,
+            String status,
+            Reason reason,
+            Message message) {
 
         String since = find(resource, type)
                 .filter(c -> c.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
                 .orElse(Timestamps.text(now));
-        return new ConditionBuilder()
+        Condition plain = new ConditionBuilder()
                 .withType(type)
                 .withStatus(status)
                 .withReason(reason.name())
-                .withMessage(shortened(message))
+                .withMessage(message.text(LONGEST))
                 .withObservedGeneration(resource.getMetadata().getGeneration())
                 .withLastTransitionTime(since)
                 .build();
+        return new AdvisedCondition(plain, message.remedies());
+    }
+
+    /** A changed copy that keeps the remedies. A ConditionBuilder alone would lose them. */
+    public static Condition changed(Condition condition, UnaryOperator<ConditionBuilder> change) {
+        return new AdvisedCondition(
+                change.apply(new ConditionBuilder(condition)).build(), AdvisedCondition.remediesOf(condition));
     }
 
     /** A message in the length that a status has room for. */

@@ -2,9 +2,11 @@ package dev.shardwright.base.kubernetes.status;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.AdvisedCondition;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.kubernetes.errors.Rejection;
 import dev.shardwright.base.kubernetes.errors.Unreadable;
 import dev.shardwright.base.util.Backoff;
@@ -214,6 +216,10 @@ public final class ErrorReporter<R extends CustomResource<?, S>, S extends HasCo
         ObjectNode status = json.convertValue(
                 Optional.<Object>ofNullable(resource.getStatus()).orElse(Map.of()), ObjectNode.class);
         status.set("conditions", json.convertValue(after, ArrayNode.class));
+        // The constructor of the status keeps those that its messages still name.
+        for (Remedy remedy : AdvisedCondition.remedies(after)) {
+            status.withArray("remedies").add(json.convertValue(remedy, ObjectNode.class));
+        }
         if (isResult) {
             status.put("observedGeneration", resource.getMetadata().getGeneration());
         }

@@ -2,6 +2,7 @@ package dev.shardwright.base.kubernetes.status;
 
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApiErrors;
@@ -54,7 +55,12 @@ public final class EventWriter {
             CustomResource<?, ? extends HasConditions> resource, List<Condition> conditions, Instant now) {
         for (ConditionEvents.Change change : ConditionEvents.of(resource, conditions)) {
             Condition condition = change.condition();
-            write(resource, change.type(), condition::getReason, condition.getMessage(), now);
+            write(
+                    resource,
+                    change.type(),
+                    condition::getReason,
+                    Message.of(condition).text(LONGEST),
+                    now);
         }
     }
 

@@ -6,10 +6,10 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.Urgency;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortText;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
@@ -61,9 +61,10 @@ public final class StalledRule {
             String type = needsPerson(resource, now, wait) ? STALLED : RECONCILING;
             if (wait.urgency() != Urgency.Requested
                     && Conditions.find(all, type).isEmpty()) {
-                all.add(new ConditionBuilder(Conditions.of(resource, now, type, "True", wait.reason(), wait.message()))
-                        .withLastTransitionTime(since(resource, type, wait).orElse(Timestamps.text(now)))
-                        .build());
+                String since = since(resource, type, wait).orElse(Timestamps.text(now));
+                all.add(Conditions.changed(
+                        Conditions.of(resource, now, type, "True", wait.reason(), wait.explanation()),
+                        condition -> condition.withLastTransitionTime(since)));
             }
         }
         return DeploymentHealth.stalledFirst(all);
@@ -105,6 +106,17 @@ public final class StalledRule {
                 .orElseThrow();
     }
 
+    /** The same for messages with remedies. Each advice stays with its cause, and all remedies follow at the end. */
+    public static Message together(List<Message> messages) {
+        return new Message(
+                together(messages.stream().map(message -> Message.of(message.cause(), message.advice())
+                        .text())),
+                "",
+                messages.stream()
+                        .flatMap(message -> message.remedies().stream())
+                        .toList());
+    }
+
     /** When a wait in these conditions can become Stalled. A resource that is not checked often must be checked then. */
     public static Optional<Instant> deadline(List<Condition> conditions) {
         return Conditions.find(conditions, RECONCILING)
@@ -134,7 +146,7 @@ public final class StalledRule {
         if (urgency == Urgency.Requested && result.getStatus().equals("Unknown")) {
             urgency = Urgency.Never; // Without Reconciling, Flux and Helm would take the work for done.
         }
-        return Optional.of(new ResourceFinding(result::getReason, result.getMessage(), urgency));
+        return Optional.of(new ResourceFinding(result::getReason, Message.of(result), urgency));
     }
 
     private static boolean isFailure(HasMetadata resource, Condition condition) {

@@ -10,7 +10,6 @@ import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,9 +46,10 @@ public record FinishedWorkflow<R extends CustomResource<?, S>, S extends HasCond
     public void run() {
         R resource = work.resource();
         List<Condition> current = Conditions.in(resource).stream()
-                .map(condition -> new ConditionBuilder(condition)
-                        .withObservedGeneration(resource.getMetadata().getGeneration())
-                        .build())
+                .map(condition -> Conditions.changed(
+                        condition,
+                        copy -> copy.withObservedGeneration(
+                                resource.getMetadata().getGeneration())))
                 .toList();
         work.write(status.apply(StalledRule.with(resource, work.now(), current)));
         if (Origin.recorded(resource).isEmpty()) {

@@ -78,7 +78,8 @@ public record ScheduleStatusFactory(
                 text(nextDrill),
                 (int) view.runs().stream().filter(Run::isGood).count(),
                 inDoubt == 0 ? null : inDoubt,
-                conditions(ready(nextRun, notes, failures), isProtected(success, failure)));
+                conditions(ready(nextRun, notes, failures), isProtected(success, failure)),
+                List.of());
     }
 
     /**

@@ -52,7 +52,16 @@ class KibanaConditionsTest {
         KibanaConditions conditions = new KibanaConditions(
                 kibana, rollout, rollout.isComplete("", 2), noAnswer, refusal, findings, "", minute(minute));
         kibana.setStatus(new KibanaStatus(
-                1L, null, 0, 0, "", null, conditions.waitingSince(), conditions.progress(), conditions.all()));
+                1L,
+                null,
+                0,
+                0,
+                "",
+                null,
+                conditions.waitingSince(),
+                conditions.progress(),
+                conditions.all(),
+                List.of()));
         return stalled().getStatus() + " " + stalled().getReason();
     }
 
