@@ -1,5 +1,13 @@
 package dev.shardwright.migration;
 
+import org.junit.jupiter.api.Test;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.util.Json;
+import dev.shardwright.migration.documents.plan.LastSteps;
+import dev.shardwright.migration.documents.order.LayoutRequest;
+import dev.shardwright.migration.documents.order.CopyReport;
+import dev.shardwright.migration.documents.order.CopyOrder;
+import dev.shardwright.migration.documents.plan.CopyLedger;
 import static dev.shardwright.snapshot.StoredSamples.assertWritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,5 +40,25 @@ class StoredMigrationFormatsTest {
 
         assertWritten("migration.name", String.join(" ", cluster.marks.keySet()));
         assertThat(new MigrationMarks(FakeMarks.in(cluster)).read(migration)).contains(mark);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {CopyLedger.class, CopyOrder.class, CopyReport.class, LayoutRequest.class, LastSteps.class, LastSteps.BlockedAtStart.class})
+    void documentsOfTheControlIndex(Class<?> type) {
+        String sample = "copy." + type.getSimpleName();
+
+        Object read = Json.read(StoredSamples.text(sample), type).orElseThrow();
+
+        assertWritten(sample, Json.text(read));
+    }
+
+    @Test
+    void idsOfThoseDocuments() {
+        assertWritten("copy.documents", String.join(" ", CopyLedger.ID, CopyOrder.ID, LastSteps.ID, LastSteps.BlockedAtStart.ID));
+    }
+
+    @Test
+    void markersOfACopyInTheSameCluster() {
+        assertWritten("copy.markers", String.join(" ", CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO, CopyMarkers.EARLIER, CopyMarkers.switchedAlias("orders-2")));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Properties;
 /** Texts that the code of a release has written. A later release adds a file with the formats that are new in it. */
 public final class StoredSamples {
     private static final List<String> RELEASES =
-            List.of("04fea0f7", "8fb973cb", "fd610463", "511e860a", "5fea4066", "2fbdaae2", "2330dbb3");
+            List.of("04fea0f7", "8fb973cb", "fd610463", "511e860a", "5fea4066", "2fbdaae2", "2330dbb3", "e9a5979c");
 
     private StoredSamples() {}
 

@@ -146,6 +146,14 @@ class StoredRestoreFormatsTest {
         assertWritten("restore.mismatches", file.getData().get("mismatches.json"));
     }
 
+    @Test
+    void aliasesAndDatedSeries() {
+        Coverage coverage = StoredSamples.read("restore.coverage.aliases", Coverage.class);
+
+        assertThat(coverage.aliases().mayJoin("a", "app")).isTrue();
+        assertThat(coverage.replacement().indices().get("app-2026.05-000001").series().next()).isEqualTo("<app-{now/M{yyyy.MM}}-000002>");
+    }
+
     private static RestoreRecord inStatus(String sample) {
         return RestoreRecord.of(RestoreStatus.none().toBuilder()
                         .record(StoredSamples.text(sample))
