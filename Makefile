@@ -27,8 +27,10 @@ test: ## Runs all tests that need no running pods: unit tests, simulations, and 
 
 .PHONY: test-here
 test-here: kube browser
-	@dev/maven test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT))
-	@. dev/versions && dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
+	@dev/timed compile $(MVN) test-compile
+	@dev/timed tests dev/maven surefire:test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT)) -Dtest.times=target/times/classes.txt
+	@. dev/versions && dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
+	@head -11 target/times/classes.txt
 
 .PHONY: test-kubernetes
 test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
@@ -38,11 +40,8 @@ test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API ser
 .PHONY: lint
 lint: ## Runs shellcheck, ruff, mypy, ESLint and actionlint, checks the format, and compiles with Error Prone, where any warning is an error
 	@dev/require-jdk
-	@dev/lint-shell
-	@dev/lint-python
-	@dev/lint-javascript
-	@dev/lint-workflows
-	@$(MVN) -Plint spotless:check test-compile
+	@for part in shell python javascript workflows; do dev/timed "lint $$part" dev/lint-$$part; done
+	@dev/timed "lint java" $(MVN) -Plint spotless:check test-compile
 
 .PHONY: check
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
@@ -65,7 +64,7 @@ mutations: ## Searches, for each rule, a story that fails without it: make mutat
 
 .PHONY: e2e
 e2e: jar ## Runs the most important end-to-end tests on real pods
-	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e -De2e.excludedGroups=full,ratios
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/timed e2e dev/e2e -De2e.excludedGroups=full,ratios
 
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing
@@ -104,7 +103,7 @@ bench: plugin ## Measures time, memory and requests, and updates docs and README
 
 .PHONY: docs
 docs: ## Builds the site from docs/ into target/site/html, and fails on a broken link or anchor
-	@dev/site/build
+	@dev/timed docs dev/site/build
 
 # Folders count as sources, because deleting a file changes its folder. jar.built has the commit, and the time at which the build began.
 .PHONY: jar
@@ -113,7 +112,7 @@ jar: ## Builds the operator as one jar, if a source or the commit has changed
 	@commit=$$(dev/commit); \
 	if [ ! -e $(JAR) ] || ! grep -qsx "$$commit" target/jar.built || [ -n "$$(find pom.xml src/main deploy/crds -newer target/jar.built)" ]; then \
 	  mkdir -p target; rm -f target/jar.built; echo "$$commit" >target/jar.began; \
-	  dev/details "building $(JAR)" dev/maven -Dcommit="$$commit" -Dmaven.test.skip=true package; \
+	  dev/timed jar dev/details "building $(JAR)" dev/maven -Dcommit="$$commit" -Dmaven.test.skip=true package; \
 	  mv target/jar.began target/jar.built; \
 	fi
 

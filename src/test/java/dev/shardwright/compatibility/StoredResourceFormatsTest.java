@@ -3,7 +3,6 @@ package dev.shardwright.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.base.util.Json;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
@@ -15,6 +14,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.base.kubernetes.json.ClientJson;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.snapshot.StoredSamples;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

@@ -14,10 +14,12 @@ class StoredCopyFromFormatsTest {
         ContentWorld world = new ContentWorld("indices: {" + old + "}");
         world.settle();
 
-        world.edit("indices: {" + old + ", goods-2: {copyFrom: goods-1, aliases: {goods: {}}}}").settle();
+        world.edit("indices: {" + old + ", goods-2: {copyFrom: goods-1, aliases: {goods: {}}}}")
+                .settle();
 
         Migration copy = world.kubernetes.all(Migration.class).findFirst().orElseThrow();
         StoredSamples.assertWritten("copyFrom.name", copy.getMetadata().getName());
-        StoredSamples.assertWritten("copyFrom.revision", Labels.annotation(copy, Labels.REVISION).orElseThrow());
+        StoredSamples.assertWritten(
+                "copyFrom.revision", Labels.annotation(copy, Labels.REVISION).orElseThrow());
     }
 }

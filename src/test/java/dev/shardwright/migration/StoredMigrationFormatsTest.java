@@ -1,22 +1,22 @@
 package dev.shardwright.migration;
 
-import org.junit.jupiter.api.Test;
-import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
-import dev.shardwright.base.util.Json;
-import dev.shardwright.migration.documents.plan.LastSteps;
-import dev.shardwright.migration.documents.order.LayoutRequest;
-import dev.shardwright.migration.documents.order.CopyReport;
-import dev.shardwright.migration.documents.order.CopyOrder;
-import dev.shardwright.migration.documents.plan.CopyLedger;
 import static dev.shardwright.snapshot.StoredSamples.assertWritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.migration.documents.order.CopyOrder;
+import dev.shardwright.migration.documents.order.CopyReport;
+import dev.shardwright.migration.documents.order.LayoutRequest;
+import dev.shardwright.migration.documents.plan.CopyLedger;
+import dev.shardwright.migration.documents.plan.LastSteps;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.StoredSamples;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,7 +43,15 @@ class StoredMigrationFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {CopyLedger.class, CopyOrder.class, CopyReport.class, LayoutRequest.class, LastSteps.class, LastSteps.BlockedAtStart.class})
+    @ValueSource(
+            classes = {
+                CopyLedger.class,
+                CopyOrder.class,
+                CopyReport.class,
+                LayoutRequest.class,
+                LastSteps.class,
+                LastSteps.BlockedAtStart.class
+            })
     void documentsOfTheControlIndex(Class<?> type) {
         String sample = "copy." + type.getSimpleName();
 
@@ -54,11 +62,20 @@ class StoredMigrationFormatsTest {
 
     @Test
     void idsOfThoseDocuments() {
-        assertWritten("copy.documents", String.join(" ", CopyLedger.ID, CopyOrder.ID, LastSteps.ID, LastSteps.BlockedAtStart.ID));
+        assertWritten(
+                "copy.documents",
+                String.join(" ", CopyLedger.ID, CopyOrder.ID, LastSteps.ID, LastSteps.BlockedAtStart.ID));
     }
 
     @Test
     void markersOfACopyInTheSameCluster() {
-        assertWritten("copy.markers", String.join(" ", CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO, CopyMarkers.EARLIER, CopyMarkers.switchedAlias("orders-2")));
+        assertWritten(
+                "copy.markers",
+                String.join(
+                        " ",
+                        CopyMarkers.COPY_FROM,
+                        CopyMarkers.COPY_TO,
+                        CopyMarkers.EARLIER,
+                        CopyMarkers.switchedAlias("orders-2")));
     }
 }

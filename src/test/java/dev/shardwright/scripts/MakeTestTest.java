@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.scripts.ScriptRunner.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,33 @@ class MakeTestTest {
         for (String name : "cluster maven require-jdk require-browser test-kubernetes".split(" ", -1)) {
             laptop.scripts.script(laptop.checkout + "/dev/" + name, "echo \"" + name + " $*\" >>\"$CALLS\"");
         }
+        Files.write(
+                Files.createDirectories(laptop.checkout.resolve("target/times")).resolve("classes.txt"),
+                IntStream.rangeClosed(0, 12).mapToObj(line -> "line " + line).toList());
+    }
+
+    @Test
+    void printsTheTenSlowestClassesAndRecordsEachStep() throws Exception {
+        installTools();
+
+        assertThat(laptop.run("make test").output())
+                .contains("line 0", "line 10")
+                .doesNotContain("line 11");
+        assertThat(Files.readAllLines(laptop.checkout.resolve("target/times/steps.txt")))
+                .map(line -> line.replaceFirst(": \\d+ s on the clock, .*", ""))
+                .containsExactly("compile", "tests", "oldest API server");
+    }
+
+    @Test
+    void aStepThatFailsEndsTheCommandWithItsError() throws Exception {
+        installTools();
+        laptop.scripts.script(laptop.checkout + "/dev/maven", "echo its own error >&2; exit 1");
+
+        Result result = laptop.run("make test");
+
+        assertThat(result.code()).isNotZero();
+        assertThat(result.output()).contains("its own error");
+        assertThat(laptop.calls()).doesNotContain("test-kubernetes");
     }
 
     @Test
@@ -33,7 +61,7 @@ class MakeTestTest {
 
         assertThat(laptop.run("make test").code()).isZero();
         assertThat(laptop.calls().lines().map(call -> call.replaceFirst(" .*", "")))
-                .containsExactly("require-jdk", "cluster", "require-browser", "maven", "test-kubernetes");
+                .containsExactly("require-jdk", "cluster", "require-browser", "maven", "maven", "test-kubernetes");
     }
 
     @Test
@@ -42,7 +70,7 @@ class MakeTestTest {
 
         assertThat(laptop.run("make test WITHOUT=simulation").code()).isZero();
         assertThat(laptop.calls())
-                .contains("maven test -DexcludedGroups=simulation")
+                .contains("maven surefire:test -DexcludedGroups=simulation")
                 .doesNotContain("docker");
     }
 

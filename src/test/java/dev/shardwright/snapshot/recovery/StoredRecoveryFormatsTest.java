@@ -1,18 +1,18 @@
 package dev.shardwright.snapshot.recovery;
 
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.util.Map;
-import dev.shardwright.snapshot.steps.KeptRuns;
-import dev.shardwright.snapshot.FakeMarks;
-import dev.shardwright.base.util.Json;
-import dev.shardwright.fakes.FakeElasticsearch;
-import dev.shardwright.api.StandbyStatus;
 import static dev.shardwright.snapshot.StoredSamples.assertWritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.util.Json;
+import dev.shardwright.fakes.FakeElasticsearch;
+import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.StoredSamples;
+import dev.shardwright.snapshot.steps.KeptRuns;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What releases have stored during a recovery, or during its drill. */
@@ -35,23 +35,30 @@ class StoredRecoveryFormatsTest {
 
     @Test
     void annotationsOfAStandby() {
-        assertWritten("standby.annotations", String.join(" ", Restore.STANDBY, Restore.CLUSTER_DIGEST, Restore.CONTINUES, StandbyStatus.PROMOTE_AS_IS));
+        assertWritten(
+                "standby.annotations",
+                String.join(
+                        " ", Restore.STANDBY, Restore.CLUSTER_DIGEST, Restore.CONTINUES, StandbyStatus.PROMOTE_AS_IS));
     }
 
     @Test
     void promotionEndsTheStoredPauseOfAStandby() {
         FakeElasticsearch standby = new FakeElasticsearch();
-        Json.parse(StoredSamples.text("standby.settings")).orElseThrow().properties()
+        Json.parse(StoredSamples.text("standby.settings"))
+                .orElseThrow()
+                .properties()
                 .forEach(setting -> standby.persistentSettings.put(setting.getKey(), setting.getValue()));
         assertThat(StandbyPause.isHeld(FakeMarks.in(standby))).isTrue();
 
         RecoveryPause.removeSettings(FakeMarks.in(standby));
 
-        assertThat(standby.persistentSettings).isEqualTo(Map.of("data_streams.lifecycle.poll_interval", new TextNode("5m")));
+        assertThat(standby.persistentSettings)
+                .isEqualTo(Map.of("data_streams.lifecycle.poll_interval", new TextNode("5m")));
     }
 
     @Test
     void runsThatAUserHasKept() {
-        assertThat(StoredSamples.read("keptRuns.mark", KeptRuns.class).contains("nightly-20260501-1200")).isTrue();
+        assertThat(StoredSamples.read("keptRuns.mark", KeptRuns.class).contains("nightly-20260501-1200"))
+                .isTrue();
     }
 }

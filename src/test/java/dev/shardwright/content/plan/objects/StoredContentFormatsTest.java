@@ -20,7 +20,8 @@ class StoredContentFormatsTest {
 
     @Test
     void recordWithMovesOfAliases() {
-        Map<String, String> marks = Map.of(StoredSamples.text("content.name"), StoredSamples.text("content.mark.moves"));
+        Map<String, String> marks =
+                Map.of(StoredSamples.text("content.name"), StoredSamples.text("content.mark.moves"));
 
         ContentRecord record = ContentRecord.in(marks).getFirst();
 

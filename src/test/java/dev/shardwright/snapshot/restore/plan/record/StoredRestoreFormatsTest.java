@@ -151,7 +151,12 @@ class StoredRestoreFormatsTest {
         Coverage coverage = StoredSamples.read("restore.coverage.aliases", Coverage.class);
 
         assertThat(coverage.aliases().mayJoin("a", "app")).isTrue();
-        assertThat(coverage.replacement().indices().get("app-2026.05-000001").series().next()).isEqualTo("<app-{now/M{yyyy.MM}}-000002>");
+        assertThat(coverage.replacement()
+                        .indices()
+                        .get("app-2026.05-000001")
+                        .series()
+                        .next())
+                .isEqualTo("<app-{now/M{yyyy.MM}}-000002>");
     }
 
     private static RestoreRecord inStatus(String sample) {
