@@ -93,7 +93,10 @@ public final class BackupCommand extends KubectlCommand {
                                 + " saves the whole cluster there."
                         : "Snapshot " + id.name() + " saves what SnapshotSchedule " + schedule
                                 + " saves, in SnapshotRepository " + repository + ".");
-        new ResultWait(kubectl, id).until(this::isComplete, BackupCommand::progress, Optional.empty());
+        String remains = "The backup is not complete. Snapshot " + id.name()
+                + " stays, and the operator continues it when the cause is corrected. To delete it: "
+                + kubectl.plainAdvised("delete", "essnap", id.name());
+        new ResultWait(kubectl, id, remains).until(this::isComplete, BackupCommand::progress, Optional.empty());
         if (!List.of("", repository).contains(cluster.text("/spec/restoreFrom/repositoryRef/name"))
                 || !List.of("", schedule).contains(cluster.text("/spec/restoreFrom/schedule"))) {
             computer.print("A recovery does not take this snapshot, because spec.restoreFrom of " + cluster.id()

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cli.convert.text.YamlWriter;
 import dev.shardwright.cli.kubectl.KubectlCommand;
 import dev.shardwright.cli.kubectl.OwnKind;
@@ -125,8 +126,8 @@ abstract class ChangingCommand extends KubectlCommand {
      *
      * @param earlier see {@link ResultWait#until}
      */
-    final void waitFor(ResourceName id, Predicate<StoredResource> isDone, Optional<StoredResource> earlier) {
-        new ResultWait(kubectl, id).until(isDone, ChangingCommand::work, earlier);
+    final StoredResource waitFor(ResourceName id, Predicate<StoredResource> isDone, Optional<StoredResource> earlier) {
+        return new ResultWait(kubectl, id).until(isDone, ChangingCommand::work, earlier);
     }
 
     /** What the operator does now. Only a cluster has a list of its work. */
@@ -135,6 +136,21 @@ abstract class ChangingCommand extends KubectlCommand {
         return work.isEmpty()
                 ? resource.message(resource.isTrue("Reconciling") ? "Reconciling" : "Ready")
                 : Printable.message(String.join("; ", work));
+    }
+
+    /** Whether the resource is ready. A standby never is, so it counts when all its nodes have joined. */
+    static boolean isUp(StoredResource resource) {
+        return resource.isTrue("Ready")
+                || (isStandby(resource) && resource.nodes().stream().allMatch(node -> "Member".equals(node.state())));
+    }
+
+    /** What to call a resource that is up. */
+    static String upState(StoredResource resource) {
+        return isStandby(resource) ? "a standby again" : "ready";
+    }
+
+    private static boolean isStandby(StoredResource resource) {
+        return resource.reason("Ready").equals(ConditionReason.Standby.name());
     }
 
     final void requireFormed(StoredResource resource, String participle) {

@@ -48,11 +48,7 @@ public final class PromoteCommand extends ChangingCommand {
                         + " was removed. Put it back, or serve the data that the standby has: "
                         + kubectl.advised("promote", before.id().name(), "--as-is"));
             }
-            requireUnpaused(before, "promote");
-            if (before.hibernates()) {
-                throw new CommandFailure(before.id() + " is stopped. First run: "
-                        + kubectl.advised("start", before.id().name()));
-            }
+            requireRunning(before);
             tell(asIs ? ownData(before, standby) : newestBackup(before, standby));
             if (asIs && !isDryRun) {
                 askForOwnData(before); // First, so that no restore starts for the removal of the field.
@@ -61,6 +57,14 @@ public final class PromoteCommand extends ChangingCommand {
         if ((isDryRun && hasRepository(before))
                 || before.json().at("/spec/restoreFrom").has("follow")) {
             set(before, List.of("restoreFrom", "follow"), NullNode.getInstance());
+        }
+    }
+
+    private void requireRunning(StoredResource cluster) {
+        requireUnpaused(cluster, "promote");
+        if (cluster.hibernates()) {
+            throw new CommandFailure(cluster.id() + " is stopped. First run: "
+                    + kubectl.advised("start", cluster.id().name()));
         }
     }
 
@@ -122,7 +126,7 @@ public final class PromoteCommand extends ChangingCommand {
 
     @Override
     void finish(StoredResource before) {
-        waitFor(before.id(), PromoteCommand::serves, Optional.of(before));
+        waitFor(before.id(), this::serves, Optional.of(before));
         StoredResource after = kubectl.read(before.id());
         computer.print(before.id() + " serves clients: " + Printable.message(after.text("/status/recovery/message")));
         if (!hasRepository(before)) {
@@ -135,7 +139,7 @@ public final class PromoteCommand extends ChangingCommand {
         computer.print(aboutBackups(kubectl.read(repository)));
     }
 
-    private static boolean serves(StoredResource now) {
+    private boolean serves(StoredResource now) {
         Stage stage = standby(now).map(StandbyStatus::stage).orElse(Stage.Promoting);
         requireKept(
                 stage != Stage.Following
@@ -143,7 +147,11 @@ public final class PromoteCommand extends ChangingCommand {
                 now,
                 "restoreFrom.follow");
         // A cluster that serves what it has can be red.
-        return stage == Stage.Promoted && !List.of("Standby", "Recovering").contains(now.reason("Ready"));
+        if (stage == Stage.Promoted && !List.of("Standby", "Recovering").contains(now.reason("Ready"))) {
+            return true;
+        }
+        requireRunning(now);
+        return false;
     }
 
     private String aboutBackups(StoredResource repository) {

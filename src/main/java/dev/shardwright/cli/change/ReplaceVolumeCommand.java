@@ -11,7 +11,6 @@ import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.Printable;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExamples:%n",
         footer = "  kubectl shardwright replace-volume search search-data-2")
 public final class ReplaceVolumeCommand extends KubectlCommand {
-    private static final Duration POLL = Duration.ofSeconds(2);
-
     public ReplaceVolumeCommand(Computer computer) {
         super(computer, OwnKind.ElasticCluster);
     }
@@ -43,7 +40,8 @@ public final class ReplaceVolumeCommand extends KubectlCommand {
         ResourceName id = target();
         String node = ResourceName.withoutType(operands.get(1));
         String claim = Names.DATA_VOLUME + "-" + node;
-        if (find(kubectl.read(id), node).isEmpty()) {
+        StoredResource before = kubectl.read(id);
+        if (find(before, node).isEmpty()) {
             throw new CommandFailure(
                     id + " has no node " + node + ". To list its nodes: " + kubectl.advised("status", id.name()));
         }
@@ -60,45 +58,62 @@ public final class ReplaceVolumeCommand extends KubectlCommand {
         if (!old.has("deletionTimestamp")) {
             kubectl.start("annotate", "--overwrite", "pvc", claim, Labels.REPLACE_VOLUME + "=true")
                     .text();
-            computer.print("The operator drains " + node
-                    + ". If you interrupt this command, run it again, or keep the volume: "
-                    + kubectl.plainAdvised("annotate", "pvc", claim, Labels.REPLACE_VOLUME.concat("-")));
-            follow(id, node, now -> isDrained(now, claim, old));
+            String choice = "run this command again, or keep the volume: "
+                    + kubectl.plainAdvised("annotate", "pvc", claim, Labels.REPLACE_VOLUME.concat("-"));
+            computer.print("The operator drains " + node + ". After an interruption, " + choice);
+            follow(
+                    before,
+                    node,
+                    now -> isDrained(now, claim, old),
+                    "The volume claim is not deleted, and the request to drain its node stays. Correct the cause and "
+                            + choice);
             kubectl.start("delete", "--wait=false", "pvc", claim).text();
             computer.print("Deleted the volume claim " + claim + ".");
         }
-        follow(id, node, now -> hasNewVolume(now, claim, old));
+        follow(
+                before,
+                node,
+                now -> hasNewVolume(now, claim, old),
+                "The old volume claim is deleted. The node gets a new one when the cause is corrected.");
         computer.print(node + " has a new volume on "
                 + kubectl.get("pod", node).json().at("/spec/nodeName").asText()
                 + ". Elasticsearch now moves shards to it.");
         return 0;
     }
 
-    /** Prints each new message of a node until the step is done. Fails if only a user can continue. */
-    private void follow(ResourceName id, String node, Predicate<NodePlanStatus> isDone) {
-        OperatorWatch watch = new OperatorWatch(kubectl);
-        while (true) {
-            StoredResource cluster = kubectl.read(id);
-            NodePlanStatus now =
-                    find(cluster, node).orElseThrow(() -> new CommandFailure(id + " no longer has the node " + node));
-            if (isDone.test(now)) {
-                return;
-            }
-            watch.show(
-                    kubectl.inContext(cluster, Printable.message(now.message())),
-                    message -> computer.print(node + ": " + message));
-            if (cluster.isPaused()) {
-                throw new CommandFailure(id + " is paused. Resume it, and run this command again");
-            }
-            if (cluster.isTrue("Stalled")) {
-                throw new CommandFailure(id + " is stalled: " + kubectl.message(cluster, "Stalled"));
-            }
-            watch.absence(cluster).ifPresent(absence -> {
-                throw new CommandFailure(absence + ". Check that it runs, and then run this command again: "
-                        + kubectl.advised("version"));
-            });
-            computer.sleep().accept(POLL);
+    /** Prints each new message of a node until the step is done. The old volume can be the cause of an earlier problem. */
+    private void follow(StoredResource before, String node, Predicate<NodePlanStatus> isDone, String remains) {
+        new ResultWait(kubectl, before.id(), remains)
+                .until(
+                        cluster -> {
+                            if (isDone.test(planOf(cluster, node))) {
+                                return true;
+                            }
+                            requireRunning(cluster, remains);
+                            return false;
+                        },
+                        cluster -> progress(planOf(cluster, node)),
+                        Optional.of(before));
+    }
+
+    private void requireRunning(StoredResource cluster, String remains) {
+        if (cluster.isPaused() || cluster.hibernates()) {
+            throw new CommandFailure(cluster.id() + (cluster.isPaused() ? " is paused.\n" : " is stopped.\n") + remains
+                    + "\nWhat to do: "
+                    + kubectl.advised(
+                            cluster.isPaused() ? "resume" : "start",
+                            cluster.id().name()));
         }
+    }
+
+    private static String progress(NodePlanStatus node) {
+        String message = Printable.message(node.message());
+        return message.isEmpty() ? "" : node.node() + ": " + message;
+    }
+
+    private static NodePlanStatus planOf(StoredResource cluster, String node) {
+        return find(cluster, node)
+                .orElseThrow(() -> new CommandFailure(cluster.id() + " no longer has the node " + node));
     }
 
     /**

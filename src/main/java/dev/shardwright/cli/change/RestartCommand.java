@@ -61,8 +61,8 @@ public final class RestartCommand extends ChangingCommand {
         String who = before.id().toString();
         String subject = node.map(NodeRestart::pod).orElse(who);
         if (waits) {
-            waitFor(before.id(), this::hasRestarted, Optional.of(before));
-            computer.print(subject + " has restarted, and is ready.");
+            StoredResource after = waitFor(before.id(), this::hasRestarted, Optional.of(before));
+            computer.print(subject + " has restarted, and is " + upState(after) + ".");
         } else if (before.isPaused()) {
             computer.print(who + " is paused, so the restart has not begun. It restarts after: "
                     + kubectl.advised("resume", who));
@@ -96,7 +96,7 @@ public final class RestartCommand extends ChangingCommand {
         requireNodes(now);
         requireUnpaused(now, "restart");
         if (!now.isFalse("Reconciling")
-                || !now.isTrue("Ready")
+                || !isUp(now)
                 || now.nodes().stream().anyMatch(node -> node.intent() == NodePlanStatus.Intent.Restart)) {
             return false;
         }

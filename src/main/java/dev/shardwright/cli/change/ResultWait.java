@@ -6,60 +6,89 @@ import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Reads a resource once a second, and prints its progress, until the result is there. It fails if the resource is Stalled. */
-public record ResultWait(UserKubectl kubectl, ResourceName id) {
+/**
+ * Reads a resource once a second, and prints its progress, until the result is there. It fails if the resource, or what it waits
+ * for, needs a person.
+ *
+ * @param remains whole sentences that say what becomes of the request after such a failure
+ */
+public record ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
     /**
-     * How long a wait tolerates a problem that the change may cure. The operator replaces a node that hangs after 45
-     * seconds, and a pod can need as long to stop.
+     * How long a wait tolerates a problem that the change may cure, after the last progress. The operator replaces a node
+     * that hangs after 45 seconds, and a pod can need as long to stop.
      */
     private static final int SECONDS_FOR_CURE = 120;
 
+    /** A wait for a change of a spec. */
+    public ResultWait(UserKubectl kubectl, ResourceName id) {
+        this(kubectl, id, "The request stays, and takes effect when the cause is corrected.");
+    }
+
     /**
-     * Waits until the resource has the result. Ctrl-C ends only the wait, and prints how to follow the operator.
+     * Waits until the resource has the result, and returns it. Ctrl-C ends only the wait, and prints how to follow the operator.
      *
      * @param isDone gets only a status that is about the current spec, and can throw a failure
      * @param earlier the resource before a change that can be the cure of its problem. That problem gets some time to
      *     end
      */
-    public void until(
+    public StoredResource until(
             Predicate<StoredResource> isDone,
             Function<StoredResource, String> progress,
             Optional<StoredResource> earlier) {
         String known = earlier.filter(before -> before.isTrue("Stalled"))
                 .map(before -> before.reason("Stalled"))
                 .orElse("");
-        AtExit.during(() -> poll(isDone, progress, known), () -> kubectl.computer()
+        AtomicReference<StoredResource> result = new AtomicReference<>();
+        AtExit.during(() -> result.set(poll(isDone, progress, known)), () -> kubectl.computer()
                 .warn("\nOnly the waiting has ended: the operator continues. " + follow()));
+        return result.get();
     }
 
-    private void poll(
+    private StoredResource poll(
             Predicate<StoredResource> isDone, Function<StoredResource, String> progress, String knownProblem) {
         OperatorWatch watch = new OperatorWatch(kubectl);
+        DependencyWatch dependencies = new DependencyWatch(kubectl);
+        // A line that comes again is no progress: a node that crashes repeats its steps.
+        Set<String> steps = new HashSet<>();
         int uncured = 0;
         while (true) {
             StoredResource now = read();
             if (now.isCurrent()) {
                 if (isDone.test(now)) {
-                    return;
+                    return now;
+                }
+                String step = kubectl.inContext(now, progress.apply(now));
+                if (steps.add(step)) {
+                    uncured = 0;
                 }
                 if (now.isTrue("Stalled")
                         && (!now.reason("Stalled").equals(knownProblem) || ++uncured > SECONDS_FOR_CURE)) {
-                    throw new CommandFailure(id + " needs your action: " + kubectl.message(now, "Stalled")
-                            + "\nThe request stays. What to do: " + kubectl.advised("why", id.toString()));
+                    throw failure(NeededAction.ofStalled(kubectl, now));
                 }
-                watch.show(kubectl.inContext(now, progress.apply(now)), kubectl.computer()::print);
+                watch.show(step, kubectl.computer()::print);
+                Optional<NeededAction> action = dependencies.neededAction(now);
+                if (action.isPresent()) {
+                    throw failure(action.get());
+                }
             }
             Optional<String> absence = watch.absence(now);
             if (absence.isPresent()) {
-                throw new CommandFailure(absence.get() + ". The request stays in " + id
-                        + ", and takes effect when it is back.\nCheck that it runs: " + kubectl.advised("version"));
+                throw new CommandFailure(absence.get() + ".\n" + remains + "\nCheck that the operator runs: "
+                        + kubectl.advised("version"));
             }
             kubectl.computer().sleep().accept(OperatorWatch.POLL);
         }
+    }
+
+    private CommandFailure failure(NeededAction action) {
+        return new CommandFailure(action.cause() + "\n" + remains + "\n" + action.wayOut());
     }
 
     private StoredResource read() {

@@ -27,13 +27,15 @@ public final class StartCommand extends ChangingCommand {
 
     @Override
     void finish(StoredResource before) {
-        waitFor(before.id(), this::hasStarted, Optional.empty());
-        computer.print(before.id() + " is ready.");
+        // The start can cure a problem of the stopped cluster. For one that runs, it changes nothing.
+        Optional<StoredResource> earlier = before.hibernates() ? Optional.of(before) : Optional.empty();
+        StoredResource after = waitFor(before.id(), this::hasStarted, earlier);
+        computer.print(before.id() + " is " + upState(after) + ".");
     }
 
     private boolean hasStarted(StoredResource now) {
         requireKept(!now.hibernates(), now, "hibernate");
-        if (now.isTrue("Ready")) {
+        if (isUp(now)) {
             return true;
         }
         requireUnpaused(now, "start");

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.kubernetes.RestoreOptions;
 import dev.shardwright.cli.backup.NewResource;
+import dev.shardwright.cli.change.DependencyWatch;
+import dev.shardwright.cli.change.NeededAction;
 import dev.shardwright.cli.change.OperatorWatch;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
@@ -69,6 +71,7 @@ final class CreatedRestores implements AutoCloseable {
     private StoredResource run(NewResource restore) {
         ResourceName id = create(restore);
         OperatorWatch watch = new OperatorWatch(kubectl);
+        DependencyWatch dependencies = new DependencyWatch(kubectl);
         while (true) {
             StoredResource now = kubectl.read(id);
             if (!now.text("/status/finishedAt").isEmpty()) {
@@ -80,6 +83,11 @@ final class CreatedRestores implements AutoCloseable {
                 throw new CommandFailure((hasStarted(now) ? "Restore " + id.name() + " needs your action: " : nothing)
                         + kubectl.message(now, "Stalled") + "\nWhat to do: "
                         + kubectl.advised("why", hasStarted(now) ? id.toString() : cluster));
+            }
+            Optional<NeededAction> action = dependencies.neededAction(now);
+            if (action.isPresent()) {
+                throw new CommandFailure(
+                        nothing + action.get().cause() + "\n" + action.get().wayOut());
             }
             Optional<String> absence = watch.absence(now);
             if (absence.isPresent()) {

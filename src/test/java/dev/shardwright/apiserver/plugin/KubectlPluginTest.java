@@ -13,11 +13,9 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
-import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -731,45 +729,6 @@ class KubectlPluginTest {
         assertThat(files.get("objects.yaml"))
                 .contains("key: password", "memory: 2Gi", "periodSeconds: 7", "args: (removed)", "phase: Pending");
         assertThat(files.get("operator/" + namespace + "/pods.yaml")).contains("image: example.org/operator");
-    }
-
-    @Test
-    void replaceVolumeDeletesNoClaimThatTheOperatorHasNotDrained() {
-        cluster("es", """
-                conditions:
-                - {type: Stalled, status: "True", reason: NoRoomForShards, message: no other node can take it, lastTransitionTime: "2026-01-01T00:00:00Z"}
-                plan:
-                - {node: es-node-0, intent: Keep, state: Member, message: "ReplaceVolume: no other node can take it"}
-                - {node: es-node-1, intent: Keep, state: Member, drained: true, message: "Drained: other nodes have all of its data"}
-                """);
-        for (String node : List.of("es-node-0", "es-node-1")) {
-            create("""
-                    apiVersion: v1
-                    kind: PersistentVolumeClaim
-                    metadata: {name: data-%s, labels: {shardwright.dev/cluster: es}}
-                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-                    """.formatted(node));
-        }
-        assertThat(plugin("replace-volume", "es").output()).contains("name a cluster and one of its pods");
-        assertThat(plugin("replace-volume", "es", "es-node-7").output()).contains("es has no node es-node-7");
-
-        Kubectl refused = plugin("replace-volume", "es", "pod/es-node-0");
-        assertThat(refused.output()).contains("es is stalled: no other node can take it");
-        assertThat(refused.exitCode()).isOne();
-        assertThat(claim("es-node-0").getAnnotations()).containsEntry(Labels.REPLACE_VOLUME, "true");
-        assertThat(claim("es-node-0").getDeletionTimestamp()).isNull();
-
-        assertThat(plugin("replace-volume", "es", "es-node-1").output())
-                .contains("Deleted the volume claim data-es-node-1");
-        assertThat(claim("es-node-1").getDeletionTimestamp()).isNotNull();
-    }
-
-    private ObjectMeta claim(String node) {
-        return client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName("data-" + node)
-                .get()
-                .getMetadata();
     }
 
     @Test

@@ -102,7 +102,7 @@ class StopAndStartCommandsTest {
 
         assertFails(
                 user.run("stop", "es"),
-                "a claim is deleted\nThe request stays. What to do: kubectl shardwright why es -n");
+                "a claim is deleted\nThe request stays, and takes effect when the cause is corrected.\nWhat to do: kubectl shardwright why es -n");
     }
 
     @Test
