@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import dev.shardwright.base.util.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -196,6 +197,15 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     @Override
     public DefinitionApi definitionApi() {
         throw new UnsupportedOperationException("tests of Migrations add definitions with FakeDefinitions");
+    }
+
+    @Override
+    public Reply<Optional<Map<String, JsonNode>>> indexTemplates() {
+        Map<String, JsonNode> templates = new TreeMap<>();
+        for (String stream : streamTemplates.keySet()) {
+            templates.put(stream, Json.tree(Map.of("index_patterns", List.of(stream), "data_stream", Map.of())));
+        }
+        return Reply.answer(Optional.of(templates));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.restore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;
@@ -42,6 +43,7 @@ class RecoveryOfFeaturesTest {
         git = shop.gitWithRareSchedule();
         shop.namespace().apply(git);
         shop.awaitServing();
+        assertRoleMayOnlyDeleteTheLogsOfWorkflows();
         fill();
         shop.take("first");
 
@@ -63,6 +65,21 @@ class RecoveryOfFeaturesTest {
         assertEnriches();
         if (!ElasticsearchImage.hasRealModules()) {
             goesOnWithoutADamagedFeature();
+        }
+    }
+
+    /** The test image deletes data streams with a cluster privilege, so this asks the server about the role itself. */
+    private void assertRoleMayOnlyDeleteTheLogsOfWorkflows() {
+        String logs = ".workflows-execution-data-stream-logs";
+        String password = UUID.randomUUID().toString();
+        elastic().send("PUT", "/_security/user/restorer", """
+                {"password": "%s", "roles": ["shardwright_snapshots"]}""".formatted(password));
+        try (Elastic restorer = shop.cluster().elasticAs("restorer", password)) {
+            JsonNode granted = restorer.send("POST", "/_security/user/_has_privileges", """
+                    {"index": [{"names": ["%s", ".security-7"], "allow_restricted_indices": true,
+                                "privileges": ["indices:admin/data_stream/delete", "read"]}]}""".formatted(logs)).path("index");
+            assertThat(granted.path(logs).path("indices:admin/data_stream/delete").asBoolean()).isTrue();
+            assertThat(granted.path(".security-7")).hasSize(2).noneMatch(JsonNode::asBoolean);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents;
 
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.TargetCluster;
@@ -53,7 +54,7 @@ record NewIndexCheck(TargetCluster cluster, WantedCopies wanted) {
         Map<String, JsonNode> templates = cluster.require(
                         api -> api.definitionApi().definitions(Definition.Kind.IndexTemplate))
                 .orElse(Map.of());
-        return TemplateRule.indexTemplate(templates, index)
+        return MatchingTemplates.winner(templates, index)
                 .filter(name -> templates.get(name).has("data_stream"))
                 .map(name -> "The name " + index + " matches the index template " + name
                         + ", which is for data streams. Choose another name.");

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.plan;
 
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.Wildcards;
@@ -103,7 +104,7 @@ public final class DefinitionPlan {
         Map<Series, List<String>> groups = new LinkedHashMap<>();
         onSource.forEach((name, before) -> {
             Optional<Definition> applied =
-                    TemplateRule.indexTemplate(after, name).map(Kind.IndexTemplate::named);
+                    MatchingTemplates.winner(after, name).map(Kind.IndexTemplate::named);
             groups.computeIfAbsent(new Series(before, applied, streams.contains(name)), first -> new ArrayList<>())
                     .add(name);
         });

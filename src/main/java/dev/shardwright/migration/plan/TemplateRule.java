@@ -1,5 +1,6 @@
 package dev.shardwright.migration.plan;
 
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.definition.Definition;
@@ -17,21 +18,14 @@ import java.util.stream.Stream;
 public final class TemplateRule {
     private TemplateRule() {}
 
-    /** The matching index template with the highest priority. If there is one, no other template applies. */
-    public static Optional<String> indexTemplate(Map<String, JsonNode> templates, String index) {
-        return matching(templates, index).stream()
-                .max(Comparator.comparingLong(
-                        name -> templates.get(name).path("priority").asLong()));
-    }
-
     /** The index template that applies, or else the legacy templates, each after those that it overrides. */
     static List<Definition> applied(Function<Kind, Map<String, JsonNode>> templates, String index) {
-        Optional<String> template = indexTemplate(templates.apply(Kind.IndexTemplate), index);
+        Optional<String> template = MatchingTemplates.winner(templates.apply(Kind.IndexTemplate), index);
         if (template.isPresent()) {
             return List.of(Kind.IndexTemplate.named(template.get()));
         }
         Map<String, JsonNode> legacy = templates.apply(Kind.LegacyTemplate);
-        return matching(legacy, index).stream()
+        return MatchingTemplates.all(legacy, index).stream()
                 .sorted(Comparator.comparingLong(
                         name -> legacy.get(name).path("order").asLong()))
                 .map(Kind.LegacyTemplate::named)
@@ -53,18 +47,6 @@ public final class TemplateRule {
 
     private static Stream<String> patterns(JsonNode template) {
         return template.path("index_patterns").valueStream().map(JsonNode::asText);
-    }
-
-    /** All templates whose patterns match. */
-    private static List<String> matching(Map<String, JsonNode> templates, String index) {
-        return templates.entrySet().stream()
-                .filter(template -> template.getValue()
-                        .path("index_patterns")
-                        .valueStream()
-                        .anyMatch(pattern -> Wildcards.match(pattern.asText(), index)))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import java.util.Set;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
@@ -53,6 +55,10 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                 .filter(index -> AgeHoldRule.isHeld(index) && !refused.contains(index))
                 .forEach(index -> report.unmanaged(
                         index, Optional.empty(), !RestoredIndices.blocks(index).isEmpty()));
+        if (!record.streams().isEmpty()) {
+            RestoredStreams.reportMissingTemplates(
+                    at.cluster(), at.cluster().ask(DataApi::dataStreams), Set.copyOf(record.targetNames()), report);
+        }
         // The report of an earlier run also has the indices whose policy that run has removed.
         if (at.restore().getStatus().lifecycles() == null) {
             report.status().ifPresent(result -> at.run()

@@ -120,6 +120,7 @@ final class RestoredLifecycles {
                         .forEach(index -> restored.put(index.name(), index));
         Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values(), streams);
         reportFormerMembers(streams, restored.keySet());
+        RestoredStreams.reportMissingTemplates(cluster, streams, restored.keySet(), report);
         // With Keep, the snapshot can have an age that an earlier Restore has held.
         for (IndexDetails index : restored.values()) {
             Optional<ManagedBy> removed =

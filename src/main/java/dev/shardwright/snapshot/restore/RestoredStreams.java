@@ -1,5 +1,8 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -85,6 +88,26 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                                 .lifecycles(lifecycles)
                                 .build()),
                 found);
+    }
+
+    /** Reports the data streams with one of these restored indices that cannot roll over, for lack of a template. */
+    static void reportMissingTemplates(
+            TargetCluster cluster, List<DataStreamInfo> streams, Set<String> restored, LifecycleReport report) {
+        List<String> names = streams.stream()
+                .filter(stream -> !stream.system() && stream.indices().stream().anyMatch(restored::contains))
+                .map(DataStreamInfo::name)
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        Optional<Map<String, JsonNode>> templates = cluster.ask(DataApi::indexTemplates);
+        for (String stream : names) {
+            if (templates.isEmpty()) {
+                report.templateUnknown(stream);
+            } else if (!MatchingTemplates.allowDataStream(templates.get(), stream)) {
+                report.lacksTemplate(stream);
+            }
+        }
     }
 
     private static SnapshotInfo snapshot(TargetCluster cluster, RestoreRecord.SnapshotLocation place) {

@@ -81,6 +81,7 @@ class RequestCostTest extends OneDataServerTest {
             new Needed("HttpData.(enableS|s)treamLifecycle", NAMED_METADATA, "twice for each restored data stream"),
             new Needed("HttpData.policyStates", NAMED_METADATA, "once, at the end of a restore"),
             new Needed("HttpData.lifecyclePolicies", "/_ilm/policy", "once, at the end of a restore with policies"),
+            new Needed("HttpData.indexTemplates", "/_index_template", "once, at the end of a restore of data streams"),
             new Needed("HttpData.features", "/_ilm/policy", "the names of all policies, before a restore"),
             new Needed("HttpData.pipelines", "/_ingest/pipeline", "which of them need a feature; twice in a recovery"),
             new Needed("HttpData.deleteLegacyTemplates", "/_template", "their names; no client is served then"),

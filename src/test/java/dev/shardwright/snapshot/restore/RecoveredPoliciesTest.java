@@ -63,6 +63,14 @@ class RecoveredPoliciesTest {
         return index;
     }
 
+    @Test
+    void streamWithoutATemplateIsNamed() { 
+        managed(WRITTEN, "rollover", "check-rollover-ready");
+        world.stored().streams.add(new DataStreamInfo("cpu", List.of(WRITTEN)));
+
+        assertThat(recover()).contains("Data stream cpu cannot roll over");
+    }
+
     private FakeIndex downsampled() {
         FakeIndex copy = managed(DOWNSAMPLED, "complete", "complete", DOWNSAMPLED);
         copy.documents.clear();

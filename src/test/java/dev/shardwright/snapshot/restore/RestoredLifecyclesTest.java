@@ -131,6 +131,35 @@ class RestoredLifecyclesTest {
         assertThat(settings(world, WRITE)).doesNotContainKey(ROLLED_OVER);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {KEEP, ""})
+    void aStreamWithoutATemplateIsNamedAlthoughNoRolloverIsTried(String spec) {
+        RestoreWorld world = streamWithRetention(false, spec);
+        world.cluster.streamTemplates.clear();
+
+        assertThat(world.endsWith("Verified")).contains("Data stream logs cannot roll over");
+    }
+
+    @Test
+    void aStreamThatKeepsItsPolicyIsNamedOnlyIfItLacksATemplate() {
+        assertThat(streamWithPolicy(KEEP).endsWith("Verified")).doesNotContain("roll over");
+
+        RestoreWorld world = streamWithPolicy(KEEP);
+        world.cluster.streamTemplates.clear();
+        world.cluster.streams.add(new DataStreamInfo("not-restored", List.of()));
+
+        assertThat(world.endsWith("Verified"))
+                .contains("Data stream logs cannot roll over")
+                .doesNotContain("not-restored");
+    }
+
+    @Test
+    void aStreamIsNamedUnderItsNewName() {
+        RestoreWorld world = streamWithPolicy(KEEP, "rename: {pattern: '(.+)', replacement: 'old-$1'}");
+
+        assertThat(world.endsWith("Verified")).contains("Data stream old-logs cannot roll over");
+    }
+
     @Test
     void aTemplateWithoutPolicyAndAMissingPolicyAreNamed() {
         RestoreWorld world = streamWithPolicy();

@@ -1,5 +1,7 @@
 package dev.shardwright.base.elasticsearch.data;
 
+import dev.shardwright.base.elasticsearch.answer.FailureKind;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,6 +28,16 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi, SwapApi {
 
     /** The requests about pipelines, templates and policies, on the same connection. */
     DefinitionApi definitionApi();
+
+    /** The index templates by name; empty if the server has no such templates, or the user may not read them. */
+    default Reply<Optional<Map<String, JsonNode>>> indexTemplates() {
+        Reply<Outcome<Optional<Map<String, JsonNode>>>> reply = definitionApi().definitions(Definition.Kind.IndexTemplate);
+        if (reply instanceof Reply.Failure<?> failure && failure.problem() == FailureKind.FORBIDDEN) {
+            return Reply.answer(Optional.empty());
+        }
+        return reply.then(outcome -> Reply.answer(
+                outcome instanceof Outcome.Accepted<Optional<Map<String, JsonNode>>>(var templates) ? templates : Optional.empty()));
+    }
 
     /** The requests of a ClusterContent, on the same connection. */
     ContentApi contentApi();

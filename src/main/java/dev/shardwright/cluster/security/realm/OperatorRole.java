@@ -5,11 +5,18 @@ package dev.shardwright.cluster.security.realm;
  * policies run with SNAPSHOTS or CONTENT, so both must keep their names and the index privilege manage.
  */
 public enum OperatorRole {
-    /** For SnapshotRepositories, running Restores and IndexLifecycles: count documents, and restore and change indices. */
+    /**
+     * For SnapshotRepositories, running Restores and IndexLifecycles: count documents, and restore and change indices.
+     * In version 9.3, one ordinary data stream of Kibana has a restricted name. A recovery restores it, so the next
+     * attempt and a standby must delete it. That checks only the name of the stream.
+     */
     SNAPSHOTS("shardwright_snapshots", """
             indices:
             - names: ['*']
               privileges: [read, manage]
+            - names: ['.workflows-execution-data-stream-logs']
+              privileges: [delete_index]
+              allow_restricted_indices: true
             """),
 
     /**

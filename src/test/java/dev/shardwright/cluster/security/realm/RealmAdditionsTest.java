@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.security.realm;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.kubernetes.Labels;
@@ -119,6 +121,19 @@ class RealmAdditionsTest {
         store.operatorRoles = Set.of();
         store.reconcile();
         assertThat(store.own.get(REALM)).isEqualTo(before);
+    }
+
+    @Test
+    void roleForSnapshotsMayOnlyDeleteOneRestrictedName() {
+        JsonNode roles = Serialization.unmarshal(store.text(REALM, "roles.yml").orElseThrow(), JsonNode.class);
+
+        assertThat(roles.at("/shardwright_snapshots/indices"))
+                .filteredOn(grant -> grant.path("allow_restricted_indices").asBoolean())
+                .singleElement()
+                .satisfies(grant -> {
+                    assertThat(grant.path("names")).hasToString("[\".workflows-execution-data-stream-logs\"]");
+                    assertThat(grant.path("privileges")).hasToString("[\"delete_index\"]");
+                });
     }
 
     /** ILM looks up the roles of a policy's writer at each step, also in a cluster to which a snapshot has brought it. */

@@ -85,6 +85,14 @@ public final class LifecycleReport {
         say("The cluster has no ILM policy %s", policy);
     }
 
+    public void lacksTemplate(String stream) {
+        say("Data stream %s cannot roll over until an index template with data_stream matches its name", stream);
+    }
+
+    public void templateUnknown(String stream) {
+        say("The index templates cannot be read, so it is not known whether %s can roll over", stream);
+    }
+
     public void templateHasNoPolicy(String stream) {
         say("New indices of %s have no lifecycle, because the index template names none", stream);
     }
