@@ -1038,8 +1038,9 @@ spec:
                   properties:
                     before:
                       description: "Only snapshots that had ended at this time, for\
-                        \ example 2026-11-22T09:30:00Z. Remove it after the recovery,\
-                        \ or the next one also goes back to this time."
+                        \ example 2026-11-22T09:30:00Z. It counts for one recovery:\
+                        \ if the backups show a later one, the next recovery stops,\
+                        \ unless the repository is read-only. Remove it afterwards."
                       maxLength: 40
                       type: string
                       x-kubernetes-validations:
@@ -1113,8 +1114,10 @@ spec:
                     snapshot:
                       description: "Name of the snapshot to restore: in the repository,\
                         \ or of the Snapshot that took it, if only one had this name.\
-                        \ It overrides schedule, before and since. Remove it after\
-                        \ the recovery, or the next one also goes back to this snapshot."
+                        \ It overrides schedule, before and since. It counts for one\
+                        \ recovery: if the backups show one after this snapshot and\
+                        \ after the time in before, the next recovery stops, unless\
+                        \ the repository is read-only. Remove it afterwards."
                       maxLength: 255
                       minLength: 1
                       type: string

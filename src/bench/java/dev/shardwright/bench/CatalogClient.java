@@ -13,6 +13,7 @@ import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.bench.simulated.HourlySnapshots;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import dev.shardwright.snapshot.recovery.choice.OneRecoveryRule;
 import dev.shardwright.snapshot.recovery.choice.OtherRepositories;
 import dev.shardwright.snapshot.recovery.choice.RecoveryChoiceRule;
 import dev.shardwright.snapshot.recovery.choice.RecoveryDecision;
@@ -89,7 +90,8 @@ public final class CatalogClient implements AutoCloseable {
         SnapshotCatalog catalog =
                 reader.read(cluster, repository, cluster.require(api -> api.listSnapshots(repository)));
         assertThat(catalog.unreadable()).isEmpty();
-        RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, OtherRepositories.NONE, BEST);
+        RecoveryDecision decision = RecoveryChoiceRule.choose(
+                catalog, OtherRepositories.NONE, BEST, OneRecoveryRule.of(catalog, OtherRepositories.NONE, false));
         assertThat(decision.stops()).isEmpty();
         assertThat(decision.snapshot().orElseThrow().name()).isEqualTo(HourlySnapshots.name(0));
     }

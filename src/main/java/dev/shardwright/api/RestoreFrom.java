@@ -32,8 +32,8 @@ public record RestoreFrom(
                 value = RestoreSpec.Latest.TIME,
                 message = "restoreFrom.before" + RestoreSpec.Latest.TIME_MESSAGE)
         @JsonPropertyDescription(
-                "Only snapshots that had ended at this time, for example 2026-11-22T09:30:00Z. Remove it after"
-                        + " the recovery, or the next one also goes back to this time.")
+                "Only snapshots that had ended at this time, for example 2026-11-22T09:30:00Z. It counts for"
+                        + " one recovery: if the backups show a later one, the next recovery stops, unless the repository is read-only. Remove it afterwards.")
         String before,
 
         @Reported
@@ -50,7 +50,8 @@ public record RestoreFrom(
         @Size(min = 1, max = 255)
         @JsonPropertyDescription(
                 "Name of the snapshot to restore: in the repository, or of the Snapshot that took it, if only one had this name. It overrides schedule, before and since."
-                        + " Remove it after the recovery, or the next one also goes back to this snapshot.")
+                        + " It counts for one recovery: if the backups show one after this snapshot and after the time in before, the next"
+                        + " recovery stops, unless the repository is read-only. Remove it afterwards.")
         String snapshot,
 
         @Reported

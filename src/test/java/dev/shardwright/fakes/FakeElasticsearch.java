@@ -1,6 +1,5 @@
 package dev.shardwright.fakes;
 
-import dev.shardwright.base.util.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -43,6 +42,7 @@ import dev.shardwright.base.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotSummary;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.simulation.VirtualClock;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import dev.shardwright.snapshot.verification.Mount;

@@ -72,12 +72,26 @@ class AnnouncedLossTest {
 
         shop.namespace().recreate();
         shop.namespace().apply(git);
-        assertThat(shop.cluster().awaitStalledMessage("To choose", Shop.SOON).getMessage())
-                .contains(wiped, full);
-        shop.namespace().apply(shop.manifest("snapshot: " + full));
+        String stop = shop.cluster().awaitStalledMessage("To choose", Shop.SOON).getMessage();
+        assertThat(stop).contains(wiped, full, "also set spec.restoreFrom.before");
+        String before = stop.replaceFirst("(?s).*also set spec.restoreFrom.(before: \".*?\").*", "$1");
+        String chosen = shop.manifest("snapshot: " + full + ", " + before).yaml();
+        shop.namespace().apply(chosen);
         shop.awaitServing();
         shop.assertHas(500);
         awaitPoint(shop, point -> String.valueOf(point.action()).startsWith("remove spec.restoreFrom.snapshot"));
+
+        // The choice stays in Git, and the cluster is lost again after its first backup.
+        shop.cluster().elastic().index("orders", 600);
+        String newest = shop.take("newest").getStatus().snapshot();
+        awaitPoint(shop, point -> String.valueOf(point.action()).startsWith("A choice counts for one recovery"));
+        shop.namespace().recreate();
+        shop.namespace().apply(git.replace(shop.manifest("").yaml(), chosen));
+        shop.cluster().awaitStalledMessage("counts for one recovery", Shop.SOON);
+        assertThat(shop.cluster().endpoints()).isEmpty();
+        shop.namespace().apply(git);
+        assertThat(shop.awaitServing()).contains(newest);
+        shop.assertHas(600);
     }
 
     private static RecoveryPoint awaitPoint(Shop shop, Predicate<RecoveryPoint> wanted) {

@@ -1,8 +1,8 @@
 package dev.shardwright.e2e.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;
@@ -77,8 +77,12 @@ class RecoveryOfFeaturesTest {
         try (Elastic restorer = shop.cluster().elasticAs("restorer", password)) {
             JsonNode granted = restorer.send("POST", "/_security/user/_has_privileges", """
                     {"index": [{"names": ["%s", ".security-7"], "allow_restricted_indices": true,
-                                "privileges": ["indices:admin/data_stream/delete", "read"]}]}""".formatted(logs)).path("index");
-            assertThat(granted.path(logs).path("indices:admin/data_stream/delete").asBoolean()).isTrue();
+                                "privileges": ["indices:admin/data_stream/delete", "read"]}]}""".formatted(logs))
+                    .path("index");
+            assertThat(granted.path(logs)
+                            .path("indices:admin/data_stream/delete")
+                            .asBoolean())
+                    .isTrue();
             assertThat(granted.path(".security-7")).hasSize(2).noneMatch(JsonNode::asBoolean);
         }
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents;
 
-import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.TargetCluster;
@@ -9,12 +8,12 @@ import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.migration.documents.plan.NewIndexBody;
 import dev.shardwright.migration.documents.plan.NewIndexRule;
 import dev.shardwright.migration.documents.plan.TargetRefusal;
 import dev.shardwright.migration.documents.plan.WantedCopy;
-import dev.shardwright.migration.plan.TemplateRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

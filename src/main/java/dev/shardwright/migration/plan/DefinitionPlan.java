@@ -1,11 +1,11 @@
 package dev.shardwright.migration.plan;
 
-import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -103,8 +103,7 @@ public final class DefinitionPlan {
         Map<String, JsonNode> after = templatesAfter(Kind.IndexTemplate);
         Map<Series, List<String>> groups = new LinkedHashMap<>();
         onSource.forEach((name, before) -> {
-            Optional<Definition> applied =
-                    MatchingTemplates.winner(after, name).map(Kind.IndexTemplate::named);
+            Optional<Definition> applied = MatchingTemplates.winner(after, name).map(Kind.IndexTemplate::named);
             groups.computeIfAbsent(new Series(before, applied, streams.contains(name)), first -> new ArrayList<>())
                     .add(name);
         });

@@ -1,10 +1,10 @@
 package dev.shardwright.migration.plan;
 
-import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import java.util.ArrayList;
 import java.util.Comparator;

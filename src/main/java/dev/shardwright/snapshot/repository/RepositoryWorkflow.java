@@ -188,11 +188,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
         Optional<RecoveryChoice> choice = recovery.awaited(run.resource()).map(from -> RecoveryChoiceFactory.of(
                         catalog(),
-                        from.snapshot() == null
-                                ? memory.others.read(run.resource(), from, references, cluster)
-                                : OtherRepositories.NONE,
+                        from.snapshot() != null && wanted.isReadOnly()
+                                ? OtherRepositories.NONE
+                                : memory.others.read(run.resource(), from, references, cluster),
                         WantedSnapshot.forRecovery(from),
                         cluster.ask(api -> api.identity()),
+                        run.resource().getSpec().readOnly(),
                         recovery.isStandby())
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(recovery.failedAttempts())

@@ -1,10 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.base.elasticsearch.data.DataApi;
-import java.util.Set;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**

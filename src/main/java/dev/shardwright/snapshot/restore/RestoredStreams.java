@@ -1,8 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
@@ -12,10 +10,12 @@ import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.preflight.MissingShards;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;

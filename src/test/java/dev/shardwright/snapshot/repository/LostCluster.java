@@ -27,6 +27,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The bucket that a lost cluster has left, as the repository of a new cluster reads it. */
 public final class LostCluster {
@@ -168,10 +170,12 @@ public final class LostCluster {
     void assertAsks(String fields, FakeSnapshot... candidates) {
         RecoveryChoice choice = choice(fields);
         assertThat(choice.snapshot()).isNull();
+        Matcher time =
+                Pattern.compile("also set spec.restoreFrom.(before: \".*?\")").matcher(choice.message());
+        String edit = fields + (time.find() ? "\n" + time.group(1) : "") + "\nsnapshot: ";
         for (FakeSnapshot candidate : candidates) {
             assertThat(choice.message()).contains(candidate.name, "spec.restoreFrom.snapshot");
-            assertThat(choice(fields + "\nsnapshot: " + candidate.name).snapshot())
-                    .isEqualTo(candidate.name);
+            assertThat(choice(edit + candidate.name).snapshot()).isEqualTo(candidate.name);
         }
     }
 

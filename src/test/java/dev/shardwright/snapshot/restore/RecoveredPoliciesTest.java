@@ -64,7 +64,7 @@ class RecoveredPoliciesTest {
     }
 
     @Test
-    void streamWithoutATemplateIsNamed() { 
+    void streamWithoutATemplateIsNamed() {
         managed(WRITTEN, "rollover", "check-rollover-ready");
         world.stored().streams.add(new DataStreamInfo("cpu", List.of(WRITTEN)));
 

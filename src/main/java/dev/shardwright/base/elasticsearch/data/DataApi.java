@@ -1,11 +1,10 @@
 package dev.shardwright.base.elasticsearch.data;
 
-import dev.shardwright.base.elasticsearch.answer.FailureKind;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
+import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.content.ContentApi;
@@ -22,6 +21,7 @@ import dev.shardwright.base.elasticsearch.snapshot.SnapshotApi;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** All requests about the data of a cluster: indices and snapshots. */
 public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi, SwapApi {
@@ -31,12 +31,15 @@ public interface DataApi extends SnapshotApi, IndexApi, LifecycleApi, SwapApi {
 
     /** The index templates by name; empty if the server has no such templates, or the user may not read them. */
     default Reply<Optional<Map<String, JsonNode>>> indexTemplates() {
-        Reply<Outcome<Optional<Map<String, JsonNode>>>> reply = definitionApi().definitions(Definition.Kind.IndexTemplate);
+        Reply<Outcome<Optional<Map<String, JsonNode>>>> reply =
+                definitionApi().definitions(Definition.Kind.IndexTemplate);
         if (reply instanceof Reply.Failure<?> failure && failure.problem() == FailureKind.FORBIDDEN) {
             return Reply.answer(Optional.empty());
         }
         return reply.then(outcome -> Reply.answer(
-                outcome instanceof Outcome.Accepted<Optional<Map<String, JsonNode>>>(var templates) ? templates : Optional.empty()));
+                outcome instanceof Outcome.Accepted<Optional<Map<String, JsonNode>>>(var templates)
+                        ? templates
+                        : Optional.empty()));
     }
 
     /** The requests of a ClusterContent, on the same connection. */

@@ -28,10 +28,15 @@ public final class BackupAdvice {
                         .filter(earlier -> uuid.equals(Optional.ofNullable(earlier.foundBy())) && !earlier.succeeded())
                         .flatMap(earlier -> about(earlier, repository))
                         .stream());
+        // A recovery that would stop goes back to no snapshot, and the action of its point names the edit.
+        boolean stops = point.filter(known -> known.outcome() == RecoveryPoint.Outcome.Stops)
+                .isPresent();
         return Stream.of(
                         ofOthers,
                         repositories.stream().flatMap(repository -> aboutDoubt(repository, from).stream()),
-                        from.flatMap(wanted -> forNextTime(wanted, repositories)).stream(),
+                        stops
+                                ? Stream.<String>empty()
+                                : from.flatMap(wanted -> forNextTime(wanted, repositories)).stream(),
                         point.map(RecoveryPoint::action).stream())
                 .flatMap(advice -> advice)
                 .toList();

@@ -19,6 +19,7 @@ public final class RecoveryChoiceFactory {
     /**
      * Chooses the snapshot, and describes the choice or why the recovery stops.
      *
+     * @param isCopy whether the repository is read-only
      * @param isRefresh whether the cluster stays a standby after the restore
      */
     public static RecoveryChoiceBuilder of(
@@ -26,11 +27,14 @@ public final class RecoveryChoiceFactory {
             OtherRepositories others,
             WantedSnapshot wanted,
             ServerIdentity server,
+            boolean isCopy,
             boolean isRefresh) {
         RecoveryChoiceBuilder report = RecoveryChoiceBuilder.builder().snapshots(catalog.size());
-        RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted);
+        OneRecoveryRule once = OneRecoveryRule.of(catalog, others, isCopy);
+        RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted, once);
         Optional<String> stop = decision.snapshot()
                 .flatMap(new VersionTooOldRule(catalog, wanted, server)::refusal)
+                .map(why -> why + decision.besideName())
                 .or(isRefresh ? decision::whyNoRefresh : decision::why);
         if (stop.isPresent()) {
             // The number is left out if it is 0, because the cluster would take that as permission to start empty.
@@ -47,8 +51,7 @@ public final class RecoveryChoiceFactory {
                 .featureStates(chosen.summary().featureStates())
                 .counted(chosen.isComplete() && !CarriedCounts.in(chosen.info()).isEmpty())
                 .poolSizes(RecordedSizes.in(chosen.info().metadata()))
-                .alternatives(
-                        decision.earlier().stream().map(CatalogEntry::describe).toList())
+                .alternatives(decision.earlier().stream().map(once::offer).toList())
                 .message(decision.notes().isEmpty() ? null : String.join(". ", decision.notes()));
     }
 }

@@ -41,7 +41,21 @@ public final class RecoveryChoiceRule {
         this.text = new RecoveryText(catalog, others, wanted);
     }
 
-    public static RecoveryDecision choose(SnapshotCatalog catalog, OtherRepositories others, WantedSnapshot wanted) {
+    public static RecoveryDecision choose(
+            SnapshotCatalog catalog, OtherRepositories others, WantedSnapshot wanted, OneRecoveryRule once) {
+        RecoveryDecision decision = asWanted(catalog, others, wanted);
+        Optional<Stop> outdated = decision.snapshot().flatMap(chosen -> once.stop(chosen, wanted));
+        if (outdated.isPresent()) {
+            // A choice of the snapshot that the recovery takes anyway passes over no backup.
+            RecoveryDecision newest = asWanted(catalog, others, wanted.newest());
+            if (newest.stops().isEmpty() && newest.snapshot().equals(decision.snapshot())) {
+                outdated = Optional.empty();
+            }
+        }
+        return decision.with(outdated, once.besideName(catalog));
+    }
+
+    private static RecoveryDecision asWanted(SnapshotCatalog catalog, OtherRepositories others, WantedSnapshot wanted) {
         RecoveryChoiceRule rule = new RecoveryChoiceRule(catalog, others, wanted);
         if (catalog.size() == 0) {
             return rule.withoutBackup();
@@ -237,7 +251,8 @@ public final class RecoveryChoiceRule {
                 stops,
                 text.notes(chosen, withOtherIndices, earlier, newer),
                 earlier,
-                withOtherIndices);
+                withOtherIndices,
+                "");
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.ChoiceText;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The answer of the {@link RecoveryChoiceRule}.
@@ -13,21 +14,24 @@ import java.util.Optional;
  * @param notes what other snapshots have in addition, as sentences
  * @param earlier a few that could take its place
  * @param withOtherIndices the last snapshot of each other selection that has indices which it lacks
+ * @param besideName what a user who names a snapshot must know, as the end of a message; empty if nothing
  */
 public record RecoveryDecision(
         Optional<CatalogEntry> snapshot,
         List<Stop> stops,
         List<String> notes,
         List<CatalogEntry> earlier,
-        List<CatalogEntry> withOtherIndices) {
+        List<CatalogEntry> withOtherIndices,
+        String besideName) {
 
     /** No repository of the cluster has a snapshot with data. */
     static final RecoveryDecision EMPTY =
-            new RecoveryDecision(Optional.empty(), List.of(), List.of(), List.of(), List.of());
+            new RecoveryDecision(Optional.empty(), List.of(), List.of(), List.of(), List.of(), "");
 
     /** The facts on which a recovery stops. */
     public enum Cause {
         NO_BACKUP,
+        CHOICE_OF_EARLIER_RECOVERY,
         UNREADABLE_SNAPSHOT,
         UNREADABLE_REPOSITORY,
         NEWER_DATA,
@@ -69,10 +73,25 @@ public record RecoveryDecision(
                 .map(CatalogEntry::describe)
                 .distinct()
                 .toList();
-        return shown.why() + (further.isEmpty() ? "" : ". Also compare " + ShortList.of(further, ChoiceText.SHOWN));
+        return shown.why()
+                + (further.isEmpty() ? "" : ". Also compare " + ShortList.of(further, ChoiceText.SHOWN))
+                + (shown.cause() == Cause.CHOICE_OF_EARLIER_RECOVERY || shown.cause() == Cause.UNREADABLE_REPOSITORY
+                        ? ""
+                        : besideName);
+    }
+
+    /** This decision with another first stop, if there is one, and with the advice for a choice by name. */
+    RecoveryDecision with(Optional<Stop> first, String advice) {
+        return new RecoveryDecision(
+                snapshot,
+                Stream.concat(first.stream(), stops.stream()).toList(),
+                notes,
+                earlier,
+                withOtherIndices,
+                advice);
     }
 
     static RecoveryDecision without(Stop stop) {
-        return new RecoveryDecision(Optional.empty(), List.of(stop), List.of(), List.of(), List.of());
+        return new RecoveryDecision(Optional.empty(), List.of(stop), List.of(), List.of(), List.of(), "");
     }
 }

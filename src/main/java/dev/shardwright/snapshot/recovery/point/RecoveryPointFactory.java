@@ -22,6 +22,7 @@ import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import dev.shardwright.snapshot.recovery.choice.OneRecoveryRule;
 import dev.shardwright.snapshot.recovery.choice.OtherRepositories;
 import dev.shardwright.snapshot.recovery.choice.RecoveryChoiceRule;
 import dev.shardwright.snapshot.recovery.choice.RecoveryDecision;
@@ -70,14 +71,16 @@ public record RecoveryPointFactory(
                         .map(one -> ShortText.of(one.name(), 255))
                         .toList()));
         WantedSnapshot wanted = WantedSnapshot.forRecovery(from());
-        RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted);
+        OneRecoveryRule once = OneRecoveryRule.of(catalog, others, isCopy());
+        RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted, once);
         if (decision.snapshot().isEmpty() && decision.stops().isEmpty()) {
             return finish(withoutSnapshot(point, living));
         }
         // Retention must also keep the snapshots that a recovery needs once the user removes the fields snapshot and
         // before.
-        RecoveryDecision free =
-                wanted.equals(wanted.newest()) ? decision : RecoveryChoiceRule.choose(catalog, others, wanted.newest());
+        RecoveryDecision free = wanted.equals(wanted.newest())
+                ? decision
+                : RecoveryChoiceRule.choose(catalog, others, wanted.newest(), once);
         point.kept(Stream.of(decision, free)
                 .flatMap(one -> needed(one, others))
                 .distinct()
@@ -90,7 +93,8 @@ public record RecoveryPointFactory(
         // During an upgrade, the node that has answered can be older than the cluster's own snapshot.
         Optional<String> tooNew = decision.snapshot()
                 .filter(best -> !best.cluster().equals(Optional.of(clusterUuid)))
-                .flatMap(new VersionTooOldRule(catalog, wanted, server)::refusal);
+                .flatMap(new VersionTooOldRule(catalog, wanted, server)::refusal)
+                .map(why -> why + decision.besideName());
         if (tooNew.isPresent()) {
             stops(
                     point,
@@ -159,7 +163,14 @@ public record RecoveryPointFactory(
      * action about data that the runs of this cluster lack stays, because the next run will lack it too.
      */
     private void stops(RecoveryPointBuilder point, RecoveryDecision decision, OtherRepositories others) {
-        StopAdvice advice = new StopAdvice(decision.snapshot(), others, nextRuns(), clusterUuid, isCopy(), repository);
+        StopAdvice advice = new StopAdvice(
+                decision.snapshot(),
+                others,
+                nextRuns(),
+                clusterUuid,
+                isCopy(),
+                repository,
+                WantedSnapshot.forRecovery(from()));
         Optional<Stop> lasting = decision.stops().stream()
                 .filter(stop -> !advice.endsWithNextRun(stop) || isPinned())
                 .findFirst();

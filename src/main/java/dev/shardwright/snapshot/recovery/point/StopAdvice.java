@@ -7,6 +7,8 @@ import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
+import dev.shardwright.snapshot.catalog.WantedSnapshot;
+import dev.shardwright.snapshot.recovery.choice.OneRecoveryRule;
 import dev.shardwright.snapshot.recovery.choice.OtherRepositories;
 import dev.shardwright.snapshot.recovery.choice.RecoveryDecision.Stop;
 import java.util.List;
@@ -26,7 +28,8 @@ record StopAdvice(
         NextRuns next,
         String clusterUuid,
         boolean isCopy,
-        SnapshotRepository repository) {
+        SnapshotRepository repository,
+        WantedSnapshot wanted) {
 
     private static final String TAKE_SNAPSHOT = "take a Snapshot of all indices, with the global state";
 
@@ -55,7 +58,7 @@ record StopAdvice(
                 backup.flatMap(CatalogEntry::cluster)
                         .filter(uuid -> !uuid.equals(clusterUuid))
                         .isPresent();
-            case UNREADABLE_SNAPSHOT, UNREADABLE_REPOSITORY -> false;
+            case CHOICE_OF_EARLIER_RECOVERY, UNREADABLE_SNAPSHOT, UNREADABLE_REPOSITORY -> false;
         };
     }
 
@@ -64,6 +67,8 @@ record StopAdvice(
         return switch (stop.cause()) {
             case NO_BACKUP ->
                 "SnapshotRepository " + next.repository() + " has no backup that fits: " + withoutBackup(stop);
+            case CHOICE_OF_EARLIER_RECOVERY ->
+                "A choice counts for one recovery: remove " + OneRecoveryRule.fields(wanted);
             case UNREADABLE_SNAPSHOT ->
                 "A newer snapshot cannot be read: take a Snapshot, and see docs/repositories.md#damaged-backups";
             case UNREADABLE_REPOSITORY ->

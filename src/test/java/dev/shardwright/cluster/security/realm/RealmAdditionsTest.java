@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.security.realm;
 
-import io.fabric8.kubernetes.client.utils.Serialization;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.security.Store;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
