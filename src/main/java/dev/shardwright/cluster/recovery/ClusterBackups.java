@@ -11,6 +11,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.apply.KubernetesApi;
 import dev.shardwright.base.kubernetes.cache.BackgroundReads;
 import dev.shardwright.base.kubernetes.cache.CacheIndex;
@@ -77,16 +78,15 @@ public record ClusterBackups(
                         step.status().isIn(StandbyStatus.Stage.Following)
                                 ? ConditionReason.RefreshBlocked
                                 : ConditionReason.RecoveryBlocked,
-                        StatusAdditions.NONE
-                                .withRecovery(Optional.of(step.status()))
-                                .progress(cluster)))
+                        StatusAdditions.progress(cluster, step.message())))
                 : Optional.empty();
-        List<String> advice = new ArrayList<>(RecoveryAdvice.of(step.status(), Map.of(), recoveries.apply(cluster)));
+        List<Message> advice = new ArrayList<>(RecoveryAdvice.of(step.status(), Map.of(), recoveries.apply(cluster)));
         if (step.status().standby() == null) {
-            RecoveryAdvice.aboutFollow(cluster).ifPresent(advice::add);
+            RecoveryAdvice.aboutFollow(cluster).map(Message::of).ifPresent(advice::add);
         }
         return new StatusAdditions(
                 Optional.of(step.status()),
+                Optional.of(step.message()),
                 Optional.empty(),
                 problem,
                 List.copyOf(advice),
@@ -107,7 +107,7 @@ public record ClusterBackups(
     private StatusAdditions afterRecovery(ReconcileResult result, List<SnapshotRepository> repositories) {
         ElasticCluster cluster = result.cluster();
         Optional<RecoveryStatus> recovery = AwaitedData.recorded(cluster).map(ClusterBackups::asPast);
-        List<String> advice = new ArrayList<>();
+        List<Message> advice = new ArrayList<>();
         if (recovery.isPresent()) {
             RecoveryStatus before = recovery.get();
             Optional<Map<Paused, String>> failures = endPause(result, before.paused());
@@ -115,13 +115,16 @@ public record ClusterBackups(
                     failures.map(left -> before.withPaused(left.keySet())).orElse(before));
             advice.addAll(RecoveryAdvice.of(recovery.get(), failures.orElse(Map.of()), recoveries.apply(cluster)));
         }
-        RecoveryAdvice.aboutFollow(cluster).ifPresent(advice::add);
+        RecoveryAdvice.aboutFollow(cluster).map(Message::of).ifPresent(advice::add);
         ClusterRecoveryPoint rule = new ClusterRecoveryPoint(
                 Optional.ofNullable(cluster.getSpec().restoreFrom()), result.uuid(), result.answers());
         Optional<RecoveryPoint> point = rule.among(repositories);
-        advice.addAll(BackupAdvice.of(cluster, result.plan().bootstrap().uuid(), repositories, point));
+        BackupAdvice.of(cluster, result.plan().bootstrap().uuid(), repositories, point)
+                .forEach(text -> advice.add(StatusAdditions.quoting(repositories, text)));
         return new StatusAdditions(
                 recovery,
+                recovery.map(RecoveryStatus::message)
+                        .map(text -> Message.stored(text, cluster.getStatus().remedies())),
                 point.map(rule::forStatus),
                 Optional.empty(),
                 List.copyOf(advice),

@@ -12,6 +12,7 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatusBuilder;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -209,7 +210,7 @@ public final class ClusterStatusFactory {
                 return reconciling(
                         report,
                         ConditionReason.ChangesPending,
-                        report.additions().progress(report.cluster()));
+                        report.additions().progress(report.cluster()).text());
             }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
@@ -288,7 +289,8 @@ public final class ClusterStatusFactory {
                 .or(() -> report.plan().snapshots().hibernation())
                 .or(() -> changingVolumes(report))
                 .or(() -> report.awaitsData()
-                        ? Optional.of(report.additions().progress(report.cluster()))
-                        : report.additions().advice().stream().findFirst());
+                        ? Optional.of(
+                                report.additions().progress(report.cluster()).text())
+                        : report.additions().advice().stream().findFirst().map(Message::text));
     }
 }

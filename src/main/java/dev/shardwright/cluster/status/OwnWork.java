@@ -42,7 +42,7 @@ final class OwnWork {
         boolean restores = report.additions().recovery().stream()
                 .anyMatch(recovery -> recovery.state() == RecoveryStatus.State.Restoring);
         if (report.awaitsData() && (restores || !report.isStandby())) {
-            own.add(report.additions().progress(report.cluster()));
+            own.add(report.additions().progress(report.cluster()).text());
         }
         if (own.work.isEmpty()
                 && report.facts()

@@ -54,7 +54,9 @@ final class ReadyCondition {
             return condition(
                     report,
                     report.isStandby() ? ConditionReason.Standby : ConditionReason.Recovering,
-                    ConditionMessages.withMissing(report, report.additions().progress(report.cluster())));
+                    ConditionMessages.withMissing(
+                            report,
+                            report.additions().progress(report.cluster()).text()));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());

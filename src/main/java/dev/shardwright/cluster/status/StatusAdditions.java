@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * What the backups of a cluster, and the permissions of the operator, add to its status.
  *
+ * @param recoveryMessage what the recovery says, with its remedies
  * @param problem why the recovery needs a user
  * @param advice what a user should do, although nothing is blocked
  * @param newest a sentence about the recovery point, if the master nodes are lost
@@ -19,35 +21,62 @@ import java.util.stream.Stream;
  */
 public record StatusAdditions(
         Optional<RecoveryStatus> recovery,
+        Optional<Message> recoveryMessage,
         Optional<RecoveryPoint> recoveryPoint,
         Optional<Problem> problem,
-        List<String> advice,
+        List<Message> advice,
         Optional<String> newest,
         List<SnapshotRepository> repositories) {
     public static final StatusAdditions NONE = new StatusAdditions(
-            Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of());
 
     public StatusAdditions withRecovery(Optional<RecoveryStatus> other) {
-        return new StatusAdditions(other, recoveryPoint, problem, advice, newest, repositories);
+        Optional<String> text = other.map(RecoveryStatus::message);
+        Optional<Message> message =
+                text.equals(recovery.map(RecoveryStatus::message)) ? recoveryMessage : text.map(Message::of);
+        return new StatusAdditions(other, message, recoveryPoint, problem, advice, newest, repositories);
     }
 
     public StatusAdditions withRecoveryPoint(RecoveryPoint other) {
-        return new StatusAdditions(recovery, Optional.of(other), problem, advice, newest, repositories);
+        return new StatusAdditions(
+                recovery, recoveryMessage, Optional.of(other), problem, advice, newest, repositories);
     }
 
     public StatusAdditions withAdvice(Optional<String> other) {
         return new StatusAdditions(
                 recovery,
+                recoveryMessage,
                 recoveryPoint,
                 problem,
-                Stream.concat(advice.stream(), other.stream()).toList(),
+                Stream.concat(advice.stream(), other.map(Message::of).stream()).toList(),
                 newest,
                 repositories);
     }
 
     /** The state of the recovery of this cluster, as a message. */
-    public String progress(ElasticCluster cluster) {
-        return (cluster.getSpec().restoreFrom() == null ? "" : "spec.restoreFrom: ")
-                + recovery.map(RecoveryStatus::message).orElse("the data is not back yet");
+    public Message progress(ElasticCluster cluster) {
+        return progress(cluster, recoveryMessage.orElse(Message.of("the data is not back yet")));
+    }
+
+    public static Message progress(ElasticCluster cluster, Message ofRecovery) {
+        return cluster.getSpec().restoreFrom() == null
+                ? ofRecovery
+                : ofRecovery.withCause("spec.restoreFrom: "::concat);
+    }
+
+    /** A text that quotes the status of one of these repositories, with the remedies of that status. */
+    public static Message quoting(List<SnapshotRepository> repositories, String text) {
+        return Message.stored(
+                text,
+                repositories.stream()
+                        .flatMap(repository -> Stream.ofNullable(repository.getStatus()))
+                        .flatMap(status -> status.remedies().stream())
+                        .toList());
     }
 }

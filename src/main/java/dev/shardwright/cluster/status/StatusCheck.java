@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.checks.FailedStep;
 import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.problems.Problem;
@@ -61,7 +62,9 @@ enum StatusCheck {
     LateAnswers(Kind.ADVICE, SlowMaster::of),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),
-    Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
+    Setup(
+            Kind.ADVICE,
+            report -> Finding.advice(report.additions().advice().stream().map(Message::text))),
     Credentials(Kind.ADVICE, report -> report.credentials().warnings().stream()
             .map(warning -> Finding.now(
                     ConditionReason.ActionRecommended, warning.reason().name(), warning.message()))),

@@ -3,8 +3,11 @@ package dev.shardwright.cluster.recovery.plan;
 import dev.shardwright.api.RedIndices;
 import dev.shardwright.api.RedIndices.Index;
 import dev.shardwright.api.RedIndicesBuilder;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.integrity.RepositoryReadiness;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,9 +64,21 @@ public final class ClusterRedIndices {
 
     public static String unread(SnapshotRepository repository, String why) {
         String name = repository.getMetadata().getName();
-        return "SnapshotRepository " + name + " cannot be read, and may have newer snapshots (" + ShortText.of(why, 300)
-                + "). First see: kubectl shardwright why esrepo/" + name + " -n "
-                + repository.getMetadata().getNamespace();
+        return Message.of(
+                        "SnapshotRepository " + name + " cannot be read, and may have newer snapshots ("
+                                + ShortText.of(why, 300) + ")",
+                        whyUnread(repository))
+                .text();
+    }
+
+    /** The command in the text about a repository that cannot be read. */
+    public static Remedy whyUnread(SnapshotRepository repository) {
+        return Remedies.kubectl(
+                repository,
+                "First see why",
+                "shardwright",
+                "why",
+                "esrepo/" + repository.getMetadata().getName());
     }
 
     private static RedIndices searching() {

@@ -4,9 +4,10 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.directory.RecoveryState;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.Remedies;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +29,7 @@ public record NewClusterRule(ElasticCluster cluster, Optional<String> uuid, List
     }
 
     /** What a user must decide; empty if no repository is known to have backups that are in the way. */
-    Optional<String> question() {
+    Optional<Message> question() {
         return writable(repositories).stream()
                 .flatMap(repository -> answer(repository)
                         .filter(found -> found.writer() != null
@@ -60,15 +61,21 @@ public record NewClusterRule(ElasticCluster cluster, Optional<String> uuid, List
                 .isPresent());
     }
 
-    private String question(SnapshotRepository repository, RecoveryChoice found) {
+    private Message question(SnapshotRepository repository, RecoveryChoice found) {
         String name = repository.getMetadata().getName();
-        return "this cluster is new, and SnapshotRepository " + name + " has " + found.message()
-                + ". So the Services stay closed. To get that data back: "
-                + ClusterCommands.patch(
-                        cluster, "esc", "{\"restoreFrom\":{\"repositoryRef\":{\"name\":\"" + name + "\"}}}")
-                + ". To serve without that data, give the repository another path, or set readOnly: true in it, as a"
-                + " copy for staging needs. Only if that cluster is gone for good, and this one is to start without its"
-                + " data and write in its place: "
-                + ClusterCommands.succeed(repository, found.writer());
+        return Message.of(
+                "this cluster is new, and SnapshotRepository " + name + " has " + found.message()
+                        + ". So the Services stay closed",
+                "To serve without that data, give the repository another path, or set readOnly: true in it, as a copy for staging needs",
+                Remedies.patch(
+                        cluster,
+                        "To get that data back",
+                        "esc",
+                        "{\"restoreFrom\":{\"repositoryRef\":{\"name\":\"" + name + "\"}}}"),
+                Remedies.patch(
+                        repository,
+                        "Only if that cluster is gone for good, and this one is to start without its data and write in its place",
+                        "esrepo",
+                        "{\"succeeds\":\"" + found.writer() + "\"}"));
     }
 }

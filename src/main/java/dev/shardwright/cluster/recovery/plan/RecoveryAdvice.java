@@ -6,7 +6,8 @@ import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import java.util.ArrayList;
@@ -16,9 +17,7 @@ import java.util.Optional;
 
 /** What a user should do after a recovery that has opened the Services with less than everything. It has no side effects. */
 public final class RecoveryAdvice {
-    /**
-     * The most characters in a list of names. The message of a condition is cut, and the command at its end must stay.
-     */
+    /** The most characters in a list of names. */
     private static final int LONGEST_LIST = 300;
 
     private RecoveryAdvice() {}
@@ -29,8 +28,8 @@ public final class RecoveryAdvice {
      * @param failures why parts of the pause have not ended, as far as that is known
      * @param restores those that the cluster owns
      */
-    public static List<String> of(RecoveryStatus status, Map<Paused, String> failures, List<Restore> restores) {
-        List<String> advice = new ArrayList<>();
+    public static List<Message> of(RecoveryStatus status, Map<Paused, String> failures, List<Restore> restores) {
+        List<Message> advice = new ArrayList<>();
         if (status.state().isOpen()) {
             return advice;
         }
@@ -43,8 +42,8 @@ public final class RecoveryAdvice {
             }
         }
         for (Paused part : status.paused()) {
-            advice.add(aboutPause(part) + ". The operator repeats its request"
-                    + (failures.containsKey(part) ? ": " + ShortText.of(failures.get(part), 200) : ""));
+            advice.add(Message.of(aboutPause(part) + ". The operator repeats its request"
+                    + (failures.containsKey(part) ? ": " + ShortText.of(failures.get(part), 200) : "")));
         }
         return advice;
     }
@@ -62,21 +61,25 @@ public final class RecoveryAdvice {
                                 + " docs/second-site.md#the-way-back");
     }
 
-    private static String aboutLeftOut(Restore restore) {
+    private static Message aboutLeftOut(Restore restore) {
         List<LeftOut> parts = restore.getStatus().leftOut();
         List<String> pipelines = parts.stream()
                 .flatMap(part -> part.pipelines().stream())
                 .distinct()
                 .toList();
-        return "the recovery from snapshot " + restore.getStatus().snapshot() + " did not bring back "
-                + list(parts.stream().map(LeftOut::subject).toList())
-                + " as it was (" + ShortText.of(parts.getFirst().message(), 200) + ")"
-                + (pipelines.isEmpty() ? "" : ". These pipelines need it, and fail: " + list(pipelines))
-                + aboutEnrich(parts)
-                + ". See status.leftOut of the Restore, and docs/disaster-recovery.md#what-a-recovery-has-left-out."
-                + " When it is back, or if you do not need it: "
-                + ClusterCommands.kubectl(
-                        restore, "delete esrestore " + restore.getMetadata().getName());
+        return Message.of(
+                "the recovery from snapshot " + restore.getStatus().snapshot() + " did not bring back "
+                        + list(parts.stream().map(LeftOut::subject).toList())
+                        + " as it was (" + ShortText.of(parts.getFirst().message(), 200) + ")"
+                        + (pipelines.isEmpty() ? "" : ". These pipelines need it, and fail: " + list(pipelines)),
+                aboutEnrich(parts)
+                        + "See status.leftOut of the Restore, and docs/disaster-recovery.md#what-a-recovery-has-left-out",
+                Remedies.kubectl(
+                        restore,
+                        "When it is back, or if you do not need it",
+                        "delete",
+                        "esrestore",
+                        restore.getMetadata().getName()));
     }
 
     /**
@@ -94,9 +97,9 @@ public final class RecoveryAdvice {
         }
         boolean isOne = policies.size() == 1 && !policies.contains("<name>");
         return (isOne
-                        ? ". Run its policy again (POST /_enrich/policy/" + policies.getFirst() + "/_execute)"
-                        : ". Run each enrich policy again (POST /_enrich/policy/<name>/_execute)")
-                + ", and then restart the nodes with spec.update.restartTrigger";
+                        ? "Run  its policy again (POST /_enrich/policy/" + policies.getFirst() + "/_execute)"
+                        : "Run  each enrich policy again (POST /_enrich/policy/<name>/_execute)")
+                + ", and then restart the nodes with spec.update.restartTrigger. ";
     }
 
     private static String list(List<String> names) {

@@ -5,6 +5,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.RecoveryStatus.State;
@@ -21,9 +22,10 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.directory.RecoveryState;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.ShortList;
@@ -31,6 +33,7 @@ import dev.shardwright.base.util.ShortText;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -77,9 +80,19 @@ public record RecoveryRule(
     /**
      * The next status of the recovery, and the Restore to create for it.
      *
+     * @param message what the status says. It replaces the text of that status
      * @param isBlocked whether only a user can continue
      */
-    public record Step(RecoveryStatus status, boolean isBlocked, Optional<Restore> create) {
+    public record Step(RecoveryStatus status, Message message, boolean isBlocked, Optional<Restore> create) {
+        public Step {
+            status = status.withMessage(message.text());
+        }
+
+        /** A step whose message has no command. */
+        public Step(RecoveryStatus status, boolean isBlocked, Optional<Restore> create) {
+            this(status, Message.of(status.message()), isBlocked, create);
+        }
+
         /** Whether no Restore has tried to end the pause, because none has succeeded. */
         public boolean mustEndPause() {
             return !status.state().isOpen()
@@ -88,7 +101,7 @@ public record RecoveryRule(
         }
 
         public Step withPaused(Collection<Paused> left) {
-            return new Step(status.withPaused(left), isBlocked, create);
+            return new Step(status.withPaused(left), message, isBlocked, create);
         }
     }
 
@@ -144,9 +157,8 @@ public record RecoveryRule(
         }
         boolean isBlocked = isStalled(Conditions.in(repository));
         return waiting(
-                why
-                        + whyUnread(repository)
-                        + (isBlocked ? ". Correct the repository. To start empty without it, delete it" : ""),
+                quoting(repository, why + whyUnread(repository))
+                        .withAdvice(isBlocked ? "Correct the repository. To start empty without it, delete it" : ""),
                 isBlocked);
     }
 
@@ -157,7 +169,7 @@ public record RecoveryRule(
     @Override
     public Step unlessVolumesAreNewer(Step step, Supplier<List<PersistentVolume>> volumes) {
         ReleasedVolumeRule rule = new ReleasedVolumeRule(cluster);
-        Optional<String> stop = from() == null
+        Optional<Message> stop = from() == null
                 ? new NewClusterRule(cluster, uuid, repositories)
                         .withoutBackups()
                         .filter(empty ->
@@ -169,7 +181,7 @@ public record RecoveryRule(
         return stop.map(why -> waiting(why, true)).orElse(step);
     }
 
-    private Optional<String> stop(
+    private Optional<Message> stop(
             ReleasedVolumeRule rule,
             Step step,
             SnapshotRepository repository,
@@ -200,7 +212,7 @@ public record RecoveryRule(
     }
 
     private String giveUp() {
-        return ". To serve clients without the missing data, " + cancel()
+        return "To serve clients without the missing data, " + cancel()
                 + ": lifecycle policies then run on the restored indices";
     }
 
@@ -241,11 +253,16 @@ public record RecoveryRule(
                 .orElse("");
         // The result is a condition, whose message can be cut. A drill keeps the list in its own Restore.
         int overridden = restore.getStatus().overridden().size();
-        String list = overridden == 0 || Labels.isTrue(cluster, Labels.ISOLATED)
-                ? ""
-                : ". List the overridden settings (" + overridden + "): "
-                        + ClusterCommands.kubectl(restore, "describe esrestore " + name(restore));
-        return step(State.Restored, name(restore), result(restore) + leftOut + list + remark, false);
+        Message message = quoting(restore, result(restore)).withCause(result -> result + leftOut + remark);
+        if (overridden > 0 && !Labels.isTrue(cluster, Labels.ISOLATED)) {
+            message = message.withRemedy(Remedies.kubectl(
+                    restore,
+                    "List the overridden settings (" + overridden + ")",
+                    "describe",
+                    "esrestore",
+                    name(restore)));
+        }
+        return step(State.Restored, name(restore), message, false);
     }
 
     /**
@@ -295,9 +312,13 @@ public record RecoveryRule(
 
     private Step unread(SnapshotRepository repository) {
         return waiting(
-                "SnapshotRepository " + name(repository)
-                        + (restores.isEmpty() ? " has not been read yet" : " is read again after a failed attempt")
-                        + whyUnread(repository),
+                quoting(
+                        repository,
+                        "SnapshotRepository " + name(repository)
+                                + (restores.isEmpty()
+                                        ? " has not been read yet"
+                                        : " is read again after a failed attempt")
+                                + whyUnread(repository)),
                 isStalled(Conditions.in(repository)));
     }
 
@@ -311,12 +332,17 @@ public record RecoveryRule(
 
     private Step withoutSnapshot(RecoveryChoice choice, SnapshotRepository repository) {
         if (!isEmpty(choice)) {
-            String wayOut = restores.isEmpty() ? ". To start with no data at all, " + cancel() : giveUp();
-            return waiting(choice.message() + wayOut, true);
+            String wayOut = restores.isEmpty() ? "To start with no data at all, " + cancel() : giveUp();
+            return waiting(
+                    quoting(repository, Objects.toString(choice.message(), "no snapshot is chosen"))
+                            .withAdvice(wayOut),
+                    true);
         }
         String none = "SnapshotRepository " + name(repository) + " has no snapshot";
         if (!restores.isEmpty()) {
-            return waiting(none + ", but an earlier attempt found one. Check its bucket and path" + giveUp(), true);
+            return waiting(
+                    Message.of(none + ", but an earlier attempt found one", "Check its bucket and path. " + giveUp()),
+                    true);
         }
         return from().waitsIfNone(repository.getSpec().readOnly())
                 ? waiting(
@@ -375,16 +401,18 @@ public record RecoveryRule(
                 .isPresent();
     }
 
-    private String failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
-        return "snapshot " + Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot())
-                + " was not restored: " + ShortText.of(result(failed), 650)
-                + ". To try again: " + ClusterCommands.kubectl(failed, "delete esrestore " + name(failed))
-                + (choice.alternatives().isEmpty()
-                        ? ". There is no earlier snapshot"
-                        : ". For an earlier one, set spec.restoreFrom."
-                                + (from.snapshot() == null ? "before to its time: " : "snapshot to its name: ")
-                                + String.join(", ", choice.alternatives()))
-                + giveUp();
+    private Message failure(Restore failed, RecoveryChoice choice, RestoreFrom from) {
+        String snapshot = Objects.requireNonNullElse(failed.getStatus().snapshot(), choice.snapshot());
+        return shortResult(failed)
+                .withCause(result -> "snapshot " + snapshot + " was not restored: " + result)
+                .withAdvice(
+                        choice.alternatives().isEmpty()
+                                ? "There is no earlier snapshot"
+                                : "For an earlier one, set spec.restoreFrom."
+                                        + (from.snapshot() == null ? "before to its time: " : "snapshot to its name: ")
+                                        + String.join(", ", choice.alternatives()))
+                .withAdvice(giveUp())
+                .withRemedy(Remedies.kubectl(failed, "To try again", "delete", "esrestore", name(failed)));
     }
 
     private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
@@ -421,10 +449,22 @@ public record RecoveryRule(
         String message = (status.percent() == null ? "" : status.percent() + " % of ") + "snapshot "
                 + restore.getSpec().snapshot() + (status.eta() == null ? "" : ", about " + status.eta() + " left")
                 + ": " + Objects.requireNonNullElse(status.waitingFor(), result(restore));
-        return step(State.Restoring, name(restore), message, isStalled(Conditions.in(restore)));
+        return step(State.Restoring, name(restore), quoting(restore, message), isStalled(Conditions.in(restore)));
     }
 
-    static String result(Restore restore) {
+    /** A text that quotes the status of this resource, with the remedies of that status. */
+    static Message quoting(CustomResource<?, ? extends HasConditions> resource, String text) {
+        return Message.stored(
+                text,
+                resource.getStatus() == null ? List.of() : resource.getStatus().remedies());
+    }
+
+    /** The result of a Restore, in a length that leaves room for the ways out. */
+    static Message shortResult(Restore restore) {
+        return quoting(restore, result(restore)).withCause(result -> ShortText.of(result, 650));
+    }
+
+    private static String result(Restore restore) {
         return Conditions.find(restore, SUCCEEDED).map(Condition::getMessage).orElse("the Restore starts");
     }
 
@@ -499,11 +539,15 @@ public record RecoveryRule(
     }
 
     @Override
-    public Step waiting(String message, boolean isBlocked) {
+    public Step waiting(Message message, boolean isBlocked) {
         return step(State.Waiting, null, message, isBlocked);
     }
 
     private Step step(State state, String restore, String message, boolean isBlocked) {
-        return new Step(status(state, restore, message), isBlocked, Optional.empty());
+        return step(state, restore, Message.of(message), isBlocked);
+    }
+
+    private Step step(State state, String restore, Message message, boolean isBlocked) {
+        return new Step(status(state, restore, null), message, isBlocked, Optional.empty());
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.recovery.plan;
 
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.util.List;
@@ -17,5 +18,9 @@ public sealed interface RecoverySteps permits RecoveryRule, StandbyRule {
     List<Restore> obsolete();
 
     /** A step that does nothing. */
-    Step waiting(String message, boolean isBlocked);
+    Step waiting(Message message, boolean isBlocked);
+
+    default Step waiting(String message, boolean isBlocked) {
+        return waiting(Message.of(message), isBlocked);
+    }
 }

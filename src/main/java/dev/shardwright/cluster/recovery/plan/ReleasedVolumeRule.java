@@ -1,11 +1,13 @@
 package dev.shardwright.cluster.recovery.plan;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.RestoreFrom.IfNone;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.base.util.ShortList;
@@ -80,7 +82,7 @@ public final class ReleasedVolumeRule {
     }
 
     /** Why the recovery stops, and the ways out; empty if it goes on. */
-    Optional<String> stop(RecoveryChoice backup, List<PersistentVolume> volumes) {
+    Optional<Message> stop(RecoveryChoice backup, List<PersistentVolume> volumes) {
         Optional<Instant> start = Timestamps.parse(backup.startedAt());
         List<PersistentVolume> newer = leftOver(volumes, false).stream()
                 .filter(volume -> releasedAt(volume)
@@ -92,40 +94,51 @@ public final class ReleasedVolumeRule {
         }
         // A cluster can also have served on such volumes without a backup, so only a user can tell.
         boolean mayBeEmpty = createdAt(newer.getFirst()).isAfter(start.orElse(Instant.MAX));
-        return Optional.of("retained volumes of this cluster can have newer data than snapshot " + backup.snapshot()
-                + " of " + backup.startedAt() + ": " + useAgain(newer)
-                + (mayBeEmpty
-                        ? ". They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
-                        : "")
-                + ". To restore the snapshot, and do without the later writes: "
-                + decide(Map.of("snapshot", backup.snapshot()), "that field"));
+        return Optional.of(useAgain(
+                        "retained volumes of this cluster can have newer data than snapshot " + backup.snapshot()
+                                + " of " + backup.startedAt(),
+                        newer)
+                .withAdvice(
+                        mayBeEmpty
+                                ? "They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
+                                : "")
+                .withRemedy(decide(
+                        "To restore the snapshot, and do without the later writes",
+                        Map.of("snapshot", backup.snapshot()),
+                        "spec.restoreFrom.snapshot")));
     }
 
     /** Why the cluster does not start empty, and the ways out; empty if it may. */
-    Optional<String> stopWithoutBackup(SnapshotRepository repository, List<PersistentVolume> volumes) {
+    Optional<Message> stopWithoutBackup(SnapshotRepository repository, List<PersistentVolume> volumes) {
         String name = repository.getMetadata().getName();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("repositoryRef", Map.of("name", name));
         fields.put("ifNone", IfNone.StartEmpty);
-        String startEmpty = decide(fields, "ifNone");
+
         List<PersistentVolume> ofNodes = leftOver(volumes, false);
         if (!ofNodes.isEmpty()) {
-            return Optional.of("SnapshotRepository " + name
-                    + " has no snapshot, but retained volumes of this cluster can have its data: " + useAgain(ofNodes)
-                    + ". If you expect snapshots, check the bucket and path. To start empty, and do without the data"
-                    + " of those volumes: " + startEmpty);
+            return Optional.of(useAgain(
+                            "SnapshotRepository " + name
+                                    + " has no snapshot, but retained volumes of this cluster can have its data",
+                            ofNodes)
+                    .withAdvice("If you expect snapshots, check the bucket and path")
+                    .withRemedy(decide("To start empty, and do without the data of those volumes", fields, "ifNone")));
         }
         List<PersistentVolume> shared = leftOver(volumes, true);
         if (shared.isEmpty() || repository.getSpec().fs() == null) {
             return Optional.empty();
         }
-        return Optional.of("SnapshotRepository " + name + " has no snapshot, but a retained volume can have them: "
-                + ShortList.of(shared.stream().map(ReleasedVolumeRule::describe).toList(), SHOWN)
-                + ". To recover from it, pause Argo CD or Flux, delete this new cluster and its claims ("
-                + ClusterCommands.of(cluster).deleteWithClaims() + ") and the new claim "
-                + shared.getFirst().getSpec().getClaimRef().getName()
-                + ", and bind that volume: docs/repositories.md#use-a-shared-directory-such-as-nfs. To start empty: "
-                + startEmpty);
+        return Optional.of(Message.of(
+                "SnapshotRepository " + name + " has no snapshot, but a retained volume can have them: "
+                        + ShortList.of(
+                                shared.stream()
+                                        .map(ReleasedVolumeRule::describe)
+                                        .toList(),
+                                SHOWN),
+                "To recover from it, pause Argo CD or Flux, delete this new cluster, its claims and the new claim "
+                        + shared.getFirst().getSpec().getClaimRef().getName()
+                        + ", and bind that volume: docs/repositories.md#use-a-shared-directory-such-as-nfs",
+                decide("To start empty", fields, "ifNone")));
     }
 
     /**
@@ -140,25 +153,34 @@ public final class ReleasedVolumeRule {
                 .toList();
     }
 
-    private String useAgain(List<PersistentVolume> volumes) {
+    /** The way back to these volumes has several steps that only work together, so their commands are on its page. */
+    private Message useAgain(String cause, List<PersistentVolume> volumes) {
         List<String> otherPools = volumes.stream()
                 .flatMap(volume -> pool(volume).stream())
                 .distinct()
                 .filter(name -> cluster.getSpec().nodePools().stream()
                         .noneMatch(pool -> pool.name().equals(name)))
                 .toList();
-        return ShortList.of(volumes.stream().map(ReleasedVolumeRule::describe).toList(), SHOWN)
-                + ". To get all writes back, pause Argo CD or Flux, delete this new cluster and its claims ("
-                + ClusterCommands.of(cluster).deleteWithClaims()
-                + "), and bind those volumes: docs/volumes.md#use-released-volumes-again"
-                + (otherPools.isEmpty()
-                        ? ""
-                        : ". Each needs its pool, and spec.nodePools lacks " + ShortList.of(otherPools, SHOWN));
+        return Message.of(
+                cause + ": "
+                        + ShortList.of(
+                                volumes.stream()
+                                        .map(ReleasedVolumeRule::describe)
+                                        .toList(),
+                                SHOWN),
+                "To get all writes back, pause Argo CD or Flux, delete this new cluster and its claims, and bind those volumes: docs/volumes.md#use-released-volumes-again"
+                        + (otherPools.isEmpty()
+                                ? ""
+                                : ". Each needs its pool, and spec.nodePools lacks "
+                                        + ShortList.of(otherPools, SHOWN)));
     }
 
-    private String decide(Map<String, Object> fields, String decisive) {
-        return ClusterCommands.patch(cluster, "esc", Json.text(Map.of("restoreFrom", fields))) + ". Remove " + decisive
-                + " when the cluster is ready, or it also decides after the next loss";
+    private Remedy decide(String effect, Map<String, Object> fields, String decisive) {
+        return Remedies.patch(
+                cluster,
+                effect + " (remove " + decisive + " when the cluster is ready, or it also decides after the next loss)",
+                "esc",
+                Json.text(Map.of("restoreFrom", fields)));
     }
 
     private static String describe(PersistentVolume volume) {

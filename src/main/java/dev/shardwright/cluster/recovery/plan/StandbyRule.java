@@ -5,17 +5,18 @@ import dev.shardwright.api.ElasticClusterSpecBuilder;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.StandbyStatus.Stage;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.Restore;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;
-import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
@@ -126,7 +127,8 @@ public final class StandbyRule implements RecoverySteps {
         return described(refreshes
                 .running()
                 .map(recovery::progress)
-                .map(step -> new Step(step.status(), step.isBlocked() || keepsFailing(), Optional.empty()))
+                .map(step ->
+                        new Step(step.status(), step.message(), step.isBlocked() || keepsFailing(), Optional.empty()))
                 .or(this::withoutSnapshot)
                 .orElseGet(() -> stage == Stage.Following && !isCancelled() ? follow() : promote()));
     }
@@ -166,27 +168,29 @@ public final class StandbyRule implements RecoverySteps {
                                         .name()
                                 + " has no snapshot. Check its bucket and path, or take a backup of the first site"
                         : choice.message())
-                .map(why -> recovery.waiting(why, true));
+                .map(why -> recovery.waiting(
+                        RecoveryRule.quoting(recovery.repository().orElseThrow(), why), true));
     }
 
     private Step follow() {
         if (cluster.getSpec().restoreFrom() == null) {
             return recovery.waiting(
-                    withData("spec.restoreFrom was removed. To go on following, put it back with follow: true. To serve"
-                            + " clients with this data, which cannot be taken back: "
-                            + commands().plugin("promote", "--as-is")),
+                    withData(Message.of(
+                            "spec.restoreFrom was removed",
+                            "To go on following, put it back with follow: true",
+                            promoteAsIs("To serve clients with this data, which cannot be taken back"))),
                     true);
         }
         Step first = recovery.next();
         if (first.create().isEmpty()) {
-            return recovery.waiting(withData(first.status().message()), first.isBlocked() || keepsFailing());
+            return recovery.waiting(withData(first.message()), first.isBlocked() || keepsFailing());
         }
         Restore wanted = first.create().get();
         Optional<Restore> same = repeatedBy(wanted);
         if (same.filter(last -> RecoveryRule.hasSucceeded(last) && !hasLostShardsSince(last))
                         .isPresent()
                 && data.unfinished() == null) {
-            return recovery.waiting(withData("it serves no client until it is promoted"), false);
+            return recovery.waiting(withData(Message.of("it serves no client until it is promoted")), false);
         }
         return same.filter(last -> !RecoveryRule.hasSucceeded(last) && now.isBefore(refreshes.retryAt(last)))
                 .map(failed -> recovery.waiting(failure(failed), keepsFailing()))
@@ -206,23 +210,28 @@ public final class StandbyRule implements RecoverySteps {
                         .isPresent();
     }
 
-    private String withData(String message) {
-        return (data.snapshot() == null
-                        ? "no complete refresh of this standby is recorded"
-                        : "this standby has the data of " + lastSnapshot())
-                + "; " + message;
+    private Message withData(Message message) {
+        String has = data.snapshot() == null
+                ? "no complete refresh of this standby is recorded"
+                : "this standby has the data of " + lastSnapshot();
+        return message.withCause(cause -> has + "; " + cause);
     }
 
     private String lastSnapshot() {
         return "snapshot " + data.snapshot() + ", which began at " + data.startedAt();
     }
 
-    private String failure(Restore failed) {
-        return "snapshot " + failed.getSpec().snapshot() + " was not restored: "
-                + ShortText.of(RecoveryRule.result(failed), 650)
-                + ". The next attempt starts with a new backup, or at " + Timestamps.text(refreshes.retryAt(failed))
-                + ". To start it now: "
-                + commands().kubectl("delete esrestore " + failed.getMetadata().getName());
+    private Message failure(Restore failed) {
+        return RecoveryRule.shortResult(failed)
+                .withCause(result -> "snapshot " + failed.getSpec().snapshot() + " was not restored: " + result)
+                .withAdvice("The next attempt starts with a new backup, or at "
+                        + Timestamps.text(refreshes.retryAt(failed)))
+                .withRemedy(Remedies.kubectl(
+                        failed,
+                        "To start it now",
+                        "delete",
+                        "esrestore",
+                        failed.getMetadata().getName()));
     }
 
     private Step promote() {
@@ -282,17 +291,18 @@ public final class StandbyRule implements RecoverySteps {
         if (refreshes.restores().stream().anyMatch(restore -> !restore.hasFinished())) {
             return recovery.waiting("the operator stops the restore that runs", false);
         }
-        String message = "promoted without a last restore, with the data of " + lastSnapshot()
+        String cause = "promoted without a last restore, with the data of " + lastSnapshot()
                 + (data.unusable().isEmpty()
                         ? ""
                         : ". These indices lacked a shard: " + ShortList.of(data.unusable(), MOST_UNUSABLE))
-                + (data.unfinished() == null
-                        ? ""
-                        : ". " + StandbyStatus.describeUnfinished(data.unfinished())
-                                + ". ILM stays stopped, because it could delete an index whose copy is incomplete. Check"
-                                + " the data (docs/second-site.md#if-the-bucket-cannot-be-read), then start it: "
-                                + commands().es("POST", "/_ilm/start"));
-        return new Step(new RecoveryStatus(State.Cancelled, null, message), false, Optional.empty());
+                + (data.unfinished() == null ? "" : ". " + StandbyStatus.describeUnfinished(data.unfinished()));
+        Message message = data.unfinished() == null
+                ? Message.of(cause)
+                : Message.of(
+                        cause,
+                        "ILM stays stopped, because it could delete an index whose copy is incomplete. Check the data (docs/second-site.md#if-the-bucket-cannot-be-read)",
+                        Remedies.of(cluster).plugin("Then start ILM", "es", "POST", "/_ilm/start"));
+        return new Step(new RecoveryStatus(State.Cancelled, null, null), message, false, Optional.empty());
     }
 
     /**
@@ -307,13 +317,13 @@ public final class StandbyRule implements RecoverySteps {
                     .filter(part -> !holdsIlm || part != Paused.Lifecycles)
                     .toList());
         }
+        Message message = step.message();
         if (step.isBlocked() && stage == Stage.Promoting && data.snapshot() != null) {
-            status = status.withMessage(status.message() + ". To serve the data that this standby has: "
-                    + commands().plugin("promote", "--as-is"));
+            message = message.withRemedy(promoteAsIs("To serve the data that this standby has"));
         } else if (keepsFailing() && status.state() == State.Restoring) {
-            status = status.withMessage("the last refresh has failed: "
-                    + ShortText.of(RecoveryRule.result(refreshes.lastFailure().orElseThrow()), 650) + ". Now: "
-                    + status.message());
+            Message failure = RecoveryRule.shortResult(refreshes.lastFailure().orElseThrow());
+            message = Message.join(
+                    ". Now: ", List.of(failure.withCause("the last refresh has failed: "::concat), message));
         }
         return new Step(
                 status.withStandby(
@@ -322,13 +332,13 @@ public final class StandbyRule implements RecoverySteps {
                                 : refreshes
                                         .status(Stage.Promoted)
                                         .withUnusable(status.state() == State.Restored ? List.of() : data.unusable())),
+                message,
                 step.isBlocked(),
                 step.create());
     }
 
-    private ClusterCommands commands() {
-        return new ClusterCommands(
-                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+    private Remedy promoteAsIs(String description) {
+        return Remedies.of(cluster).plugin(description, "promote", "--as-is");
     }
 
     /**
@@ -374,7 +384,7 @@ public final class StandbyRule implements RecoverySteps {
     }
 
     @Override
-    public Step waiting(String message, boolean isBlocked) {
+    public Step waiting(Message message, boolean isBlocked) {
         return described(recovery.waiting(message, isBlocked));
     }
 }

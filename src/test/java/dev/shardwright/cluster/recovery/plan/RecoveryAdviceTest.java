@@ -8,6 +8,7 @@ import dev.shardwright.api.RecoveryStatus.State;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -31,8 +32,7 @@ class RecoveryAdviceTest {
 
     @Test
     void wholeRecoveryNeedsNoAction() {
-        assertThat(RecoveryAdvice.of(RESTORED, Map.of(), restoreWithout(List.of())))
-                .isEmpty();
+        assertThat(advice(RESTORED, Map.of(), restoreWithout(List.of()))).isEmpty();
     }
 
     @Test
@@ -40,7 +40,7 @@ class RecoveryAdviceTest {
         RecoveryStatus running =
                 new RecoveryStatus(State.Restoring, "es-recovery-1", "").withPaused(List.of(Paused.values()));
 
-        assertThat(RecoveryAdvice.of(running, Map.of(), List.of())).isEmpty();
+        assertThat(advice(running, Map.of(), List.of())).isEmpty();
     }
 
     @Test
@@ -48,7 +48,7 @@ class RecoveryAdviceTest {
         List<Restore> restores =
                 restoreWithout(List.of(new LeftOut("enrich", null, "refused", List.of("add-user", "outer"))));
 
-        assertThat(RecoveryAdvice.of(RESTORED, Map.of(), restores))
+        assertThat(advice(RESTORED, Map.of(), restores))
                 .singleElement()
                 .asString()
                 .contains("the feature enrich", "add-user, outer", "_execute", "restartTrigger", "snapshot nightly")
@@ -60,7 +60,7 @@ class RecoveryAdviceTest {
     void actionHasTheRequestThatRunsThePolicyBeforeTheRestart(String name) {
         List<Restore> restores = restoreWithout(List.of(new LeftOut("enrich", name, "absent", List.of("add-user"))));
 
-        assertThat(RecoveryAdvice.of(RESTORED, Map.of(), restores).getFirst())
+        assertThat(advice(RESTORED, Map.of(), restores).getFirst())
                 .containsSubsequence("add-user", "POST /_enrich/policy/users-2/_execute", "restartTrigger");
     }
 
@@ -69,7 +69,7 @@ class RecoveryAdviceTest {
     void actionDoesNotPromiseThatTheSnapshotStays() {
         List<Restore> restores = restoreWithout(List.of(LeftOut.ofData(".alerts", "refused")));
 
-        assertThat(RecoveryAdvice.of(RESTORED, Map.of(), restores).getFirst())
+        assertThat(advice(RESTORED, Map.of(), restores).getFirst())
                 .contains("snapshot nightly")
                 .doesNotContain("keeps");
     }
@@ -83,8 +83,15 @@ class RecoveryAdviceTest {
                 .map(name -> new LeftOut("enrich", name, "x".repeat(800), names))
                 .toList());
 
-        assertThat(RecoveryAdvice.of(RESTORED, Map.of(), restores).getFirst())
+        assertThat(advice(RESTORED, Map.of(), restores).getFirst())
                 .hasSizeLessThan(1400)
                 .contains("more");
+    }
+
+    private static List<String> advice(
+            RecoveryStatus status, Map<RecoveryStatus.Paused, String> failures, List<Restore> restores) {
+        return RecoveryAdvice.of(status, failures, restores).stream()
+                .map(Message::text)
+                .toList();
     }
 }

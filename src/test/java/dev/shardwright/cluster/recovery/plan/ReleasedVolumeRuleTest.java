@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.RecoveryChoice;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.Fixtures;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -43,7 +44,8 @@ class ReleasedVolumeRuleTest {
                         backup,
                         Stream.of(volumes)
                                 .map(volume -> Serialization.unmarshal(volume, PersistentVolume.class))
-                                .toList());
+                                .toList())
+                .map(Message::text);
     }
 
     @ParameterizedTest
@@ -76,10 +78,14 @@ class ReleasedVolumeRuleTest {
     }
 
     @Test
-    void advicePausesGitOpsFirstAndEndsWithTheRemovalOfTheName() {
+    void advicePausesGitOpsFirstAndHasNoCommandThatDeletesData() {
         assertThat(stop(NEWER).orElseThrow())
                 .containsSubsequence(
-                        "pause Argo CD or Flux", "delete esc es", "{\"snapshot\":\"last\"}", "Remove that field")
+                        "pause Argo CD or Flux",
+                        "docs/volumes.md#use-released-volumes-again",
+                        "remove spec.restoreFrom.snapshot",
+                        "{\"snapshot\":\"last\"}")
+                .doesNotContain("kubectl delete")
                 .doesNotContain("pool");
     }
 
