@@ -56,9 +56,14 @@ data:
     if reason == "ClusterIsStandby" or (reason == "Standby" and not is("Reconciling", "True")) then
       return health("Healthy", result)
     end
+    -- A cluster that was handed over stays so until it is deleted.
+    if reason == "Handover" then
+      return health("Suspended", result)
+    end
     -- The user has asked for this state: for example, a Migration waits for cutover.move, or the cluster is hibernated.
     -- make crds writes this list and the next one. A cluster is Stopped only because of a problem.
     local requested = {
+      ClusterHandedOver = true,
       ClusterHibernated = true,
       DryRun = true,
       Paused = true,

@@ -1547,6 +1547,54 @@ spec:
                         type: string
                     type: object
                   type: array
+                handover:
+                  description: The last handover to a standby. Absent if none was
+                    requested.
+                  properties:
+                    backup:
+                      description: The Snapshot that takes the last backup.
+                      type: string
+                    message:
+                      description: "What happens now, or why the request was refused."
+                      type: string
+                    number:
+                      description: The number of the request. Each request is carried
+                        out once.
+                      type: integer
+                    repository:
+                      description: The SnapshotRepository that gets the last backup.
+                      type: string
+                    snapshot:
+                      description: The name of the last backup in the repository.
+                        Absent unless it is known to have each confirmed write.
+                      type: string
+                    stage:
+                      description: "Checking or Refused: nothing was changed. Saving:\
+                        \ the cluster refuses writes, and takes its last backup. Done:\
+                        \ that backup has each confirmed write, and the cluster no\
+                        \ longer writes to its repositories. GivingUp, GivenUp: it\
+                        \ accepts writes again."
+                      enum:
+                        - Checking
+                        - Done
+                        - GivenUp
+                        - GivingUp
+                        - Refused
+                        - Saving
+                      type: string
+                    startedAt:
+                      description: When it began (RFC 3339).
+                      type: string
+                    stopped:
+                      description: Which of ILM and SLM it has stopped. They are started
+                        again if it is given up.
+                      items:
+                        enum:
+                          - ILM
+                          - SLM
+                        type: string
+                      type: array
+                  type: object
                 health:
                   description: "Health that Elasticsearch reports: green, yellow or\
                     \ red. unknown if it does not answer."

@@ -221,7 +221,7 @@ spec:
         - alert: BackupTooOld
           expr: |-
             max by (namespace, name) (
-              shardwright_resource_condition{kind="SnapshotRepository", type="Ready", status="False", reason!~"ClusterHibernated"}
+              shardwright_resource_condition{kind="SnapshotRepository", type="Ready", status="False", reason!~"ClusterHibernated|ClusterHandedOver"}
               unless on (kind, namespace, name) shardwright_blocked_standby_resource
             ) == 1
           for: 1h

@@ -229,6 +229,11 @@ public enum ConditionReason implements Reason {
             "True",
             "a standby cannot restore the newest backup, so its data gets older",
             "upgrade or enlarge the standby, or correct its repository: see [the runbook](runbooks/StandbyBehind.md)"),
+    HandoverBlocked(
+            Stalled,
+            "True",
+            "the cluster refuses writes for a handover, and its last backup has failed, can lack writes, or a change waits",
+            "remove the cause, or [give the switch up](second-site.md#give-a-switch-up)"),
     RecoveryBlocked(
             Stalled,
             "True",
@@ -304,6 +309,11 @@ public enum ConditionReason implements Reason {
             "False",
             "the cluster follows the backups of another one, and serves no client",
             "no action needed. To let it serve clients, [promote it](second-site.md#fail-over)"),
+    Handover(
+            Ready,
+            "False",
+            "the cluster hands its work over to a standby, or has done so. It answers searches, and refuses writes",
+            "continue with [the switch](second-site.md#switch-without-a-loss), or give it up"),
     NodesMissing(
             Ready,
             "False",

@@ -4,6 +4,7 @@ import static dev.shardwright.api.Urgency.AtOnce;
 import static dev.shardwright.api.Urgency.Later;
 import static dev.shardwright.api.Urgency.Requested;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -27,6 +28,11 @@ public enum ConnectionReason implements ExplainedReason {
             "False",
             "the ElasticCluster has `hibernate: true`, so nothing is checked or changed",
             "no action needed. To continue, run `kubectl shardwright start <cluster> -n <namespace>`"),
+    ClusterHandedOver(
+            Requested,
+            "False",
+            "the ElasticCluster hands its work over to a standby, or has done so, and refuses all changes",
+            "no action needed. The resource continues if [the switch is given up](second-site.md#give-a-switch-up)"),
     InvalidSpec(AtOnce, "a field of `external` is not valid", "correct the field, and apply the resource again"),
     SecretMissing(
             Later,
@@ -88,6 +94,11 @@ public enum ConnectionReason implements ExplainedReason {
     @Override
     public Explanation explanation() {
         return explanation;
+    }
+
+    /** Whether a condition says that a user has hibernated the cluster, or handed it over. Its backups then rest. */
+    public static boolean isRequestedStop(Condition condition) {
+        return ClusterHibernated.isOf(condition) || ClusterHandedOver.isOf(condition);
     }
 
     /** Whether the cluster runs, but serves no client before its recovery ends. */

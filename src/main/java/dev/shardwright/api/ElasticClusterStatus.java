@@ -76,6 +76,9 @@ public record ElasticClusterStatus(
         @JsonPropertyDescription("What spec.restoreFrom has done. Absent if the cluster has formed without it.")
         RecoveryStatus recovery,
 
+        @JsonPropertyDescription("The last handover to a standby. Absent if none was requested.")
+        HandoverStatus handover,
+
         @JsonPropertyDescription(
                 "What a recovery would bring back if the cluster were lost now. Absent during a recovery,"
                         + " and if the cluster has neither spec.restoreFrom nor a writable SnapshotRepository.")

@@ -28,6 +28,9 @@ public record StandbyStatus(
     /** Annotation with the cluster UUID: promotes a standby with the data that it has, without reading the repository. */
     public static final String PROMOTE_AS_IS = "shardwright.dev/promote-as-is";
 
+    /** Annotation with the cluster UUID, a slash and the name of a snapshot: promotes a standby with it, once the repository lists it. */
+    public static final String PROMOTE_SNAPSHOT = "shardwright.dev/promote-snapshot";
+
     public StandbyStatus {
         unusable = Copies.of(unusable);
     }

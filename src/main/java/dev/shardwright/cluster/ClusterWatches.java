@@ -156,6 +156,8 @@ final class ClusterWatches implements ReconcileSteps.Background {
                             NodeIdentities.support(cluster, result.seen()),
                             isHibernated(result),
                             result.recovery(),
+                            result.blockingHandover()
+                                    .map(handover -> handover.status().stage()),
                             RedIndicesStatus.observation(result),
                             target));
             directory.realms().update(id, realm(cluster, result, target));

@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.elasticsearch.analysis.HttpAnalysis;
 import dev.shardwright.base.elasticsearch.license.HttpLicense;
@@ -20,6 +21,7 @@ import dev.shardwright.cluster.actions.KubernetesActions;
 import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
 import dev.shardwright.cluster.actions.SecureSettingsLoader;
+import dev.shardwright.cluster.handover.Handovers;
 import dev.shardwright.cluster.license.ClusterLicense;
 import dev.shardwright.cluster.license.LicenseWatch;
 import dev.shardwright.cluster.observation.ExternalState;
@@ -64,6 +66,7 @@ final class ClusterWiring implements AutoCloseable {
     private final VolumeHostWatch volumeHosts;
     private final ClusterWatches watches;
     private final ClusterBackups backups;
+    private final Handovers handovers;
     private final Applier applier;
     private final Reconciliation reconciliation;
 
@@ -76,6 +79,7 @@ final class ClusterWiring implements AutoCloseable {
             ElasticsearchMonitor monitor,
             ClusterDirectory directory,
             ClusterBackups.PauseEnd pauseEnd,
+            TargetClusters clusters,
             Consumer<ResourceID> changed) {
         ChildCaches caches = new ChildCaches(context);
         ClusterReferences references = new ClusterReferences(context, client);
@@ -136,6 +140,11 @@ final class ClusterWiring implements AutoCloseable {
                 new ReleasedVolumes(client)::of,
                 pauseEnd,
                 new BackgroundReads<>(clock, BackgroundReads.threads("pause-end"), failure -> failure, changed));
+        handovers = new Handovers(
+                api,
+                clusters,
+                references::hasRunningRestores,
+                new BackgroundReads<>(clock, BackgroundReads.threads("handover"), step -> step, changed));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);
         ReconcileSteps steps = new ReconcileSteps(
                 clock,
@@ -158,6 +167,7 @@ final class ClusterWiring implements AutoCloseable {
                                 lostVolumes.isSufficient(result.cluster(), result.now())
                                         ? Optional.empty()
                                         : Optional.of(OptionalPermission.LostVolumes.missing())),
+                handovers::follow,
                 watches,
                 references::schedules);
         reconciliation = new Reconciliation(steps, this::plan);
@@ -189,6 +199,7 @@ final class ClusterWiring implements AutoCloseable {
         kubernetesNodes.forget(id);
         volumeHosts.forget(id);
         backups.pauses().forget(id);
+        handovers.steps().forget(id);
         applier.forget(id);
     }
 

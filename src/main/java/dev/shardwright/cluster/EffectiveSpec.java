@@ -6,6 +6,7 @@ import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.identity.NodeIdentities;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.spec.QuantityNotation;
+import dev.shardwright.cluster.recovery.plan.PromotedSnapshot;
 import dev.shardwright.cluster.resources.pod.UserSettings;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
@@ -21,13 +22,13 @@ import java.util.function.Function;
 public record EffectiveSpec(ElasticCluster cluster) {
 
     /**
-     * The first stage: the identities that repositories give to pods, and the sizes of autoscaled pools.
+     * The first stage: the snapshot of a promotion, the identities that repositories give to pods, and the sizes of autoscaled pools.
      *
      * @param repositories those of this cluster
      */
     public static Draft draft(ElasticCluster asked, List<SnapshotRepository> repositories, Observation found) {
         NodeIdentities identities = NodeIdentities.of(repositories, NodeIdentities.support(asked, found));
-        return new Draft(AutoscaledSizes.applyTo(identities.addTo(asked), found), identities);
+        return new Draft(AutoscaledSizes.applyTo(identities.addTo(PromotedSnapshot.addTo(asked)), found), identities);
     }
 
     /** The part of the effective spec that does not depend on credentials. */

@@ -2,6 +2,7 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.base.connection.ConnectionPool;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
@@ -12,6 +13,7 @@ import dev.shardwright.base.kubernetes.reconcile.ChangeSignal;
 import dev.shardwright.base.kubernetes.reconcile.Controllers;
 import dev.shardwright.base.kubernetes.reconcile.ReconcileLock;
 import dev.shardwright.base.kubernetes.status.ErrorReporter;
+import dev.shardwright.cluster.handover.Handovers;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor;
 import dev.shardwright.cluster.recovery.ClusterBackups;
 import dev.shardwright.cluster.resources.pod.SuspendedPod;
@@ -59,6 +61,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final ClusterDirectory directory;
     private final OperatorSettings settings;
     private final ClusterBackups.PauseEnd pauseEnd;
+    private final ConnectionPool connections;
     private final ChangeSignal<ElasticCluster> signal = new ChangeSignal<>(this::forget);
     private final ReferrerWatch referrers = new ReferrerWatch(signal::changed);
     private final ReconcileLock lock = new ReconcileLock();
@@ -76,12 +79,14 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
             InstantSource clock,
             ClusterDirectory directory,
             OperatorSettings settings,
-            ClusterBackups.PauseEnd pauseEnd) {
+            ClusterBackups.PauseEnd pauseEnd,
+            ConnectionPool connections) {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
         this.settings = settings;
         this.pauseEnd = pauseEnd;
+        this.connections = connections;
         this.monitor = new ElasticsearchMonitor(clock, HttpElasticsearch::new, signal::changed);
         this.publisher = new StatusPublisher(client);
         this.errors = new ErrorReporter<>(
@@ -90,12 +95,21 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
 
     @Override
     public List<EventSource<?, ElasticCluster>> prepareEventSources(EventSourceContext<ElasticCluster> context) {
-        ClusterWiring wired =
-                new ClusterWiring(context, client, clock, settings, monitor, directory, pauseEnd, signal::changed);
+        ClusterWiring wired = new ClusterWiring(
+                context,
+                client,
+                clock,
+                settings,
+                monitor,
+                directory,
+                pauseEnd,
+                connections.clusters(),
+                signal::changed);
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());
-        signal.onUpdate((after, before) -> !SuspendedPod.requested(after).equals(SuspendedPod.requested(before)));
+        signal.onUpdate((after, before) -> !SuspendedPod.requested(after).equals(SuspendedPod.requested(before))
+                || Handovers.hasNewRequest(after, before));
         sources.add(signal);
         return sources;
     }

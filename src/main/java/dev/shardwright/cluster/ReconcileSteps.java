@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.cluster.actions.LabelRepair;
 import dev.shardwright.cluster.actions.PlanExecutor;
+import dev.shardwright.cluster.handover.plan.HandoverProgress;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.Observer;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
@@ -27,6 +28,7 @@ import java.util.function.Function;
  * @param repositories gives the SnapshotRepositories of a cluster
  * @param upgradeSnapshots gives the Snapshots before its upgrades
  * @param additions does the next step of spec.restoreFrom, with the repositories that the sizes were decided for
+ * @param handover does the next step of a handover to a standby
  * @param schedules gives the SnapshotSchedules of its namespace
  */
 public record ReconcileSteps(
@@ -38,6 +40,7 @@ public record ReconcileSteps(
         CredentialsSource credentials,
         PlanExecutor executor,
         BiFunction<ReconcileResult, List<SnapshotRepository>, StatusAdditions> additions,
+        BiFunction<ReconcileResult, List<SnapshotRepository>, Optional<HandoverProgress>> handover,
         Background background,
         Function<ElasticCluster, List<SnapshotSchedule>> schedules) {
 

@@ -4,6 +4,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.autoscaling.Autoscaler;
+import dev.shardwright.cluster.handover.Handovers;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Plan;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One reconcile of one cluster, from the observation to the status. The operator and the simulation both run it. */
 public final class Reconciliation {
@@ -95,7 +97,8 @@ public final class Reconciliation {
                 now);
         StatusAdditions additions = new RecoverySizeStatus(asked, acted, repositories)
                 .addTo(steps.additions().apply(acted, repositories));
-        ReconcileResult result = state.progress().follow(acted.with(additions));
+        ReconcileResult result = state.progress()
+                .follow(acted.with(additions).withHandover(steps.handover().apply(acted, repositories)));
 
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
@@ -104,7 +107,10 @@ public final class Reconciliation {
                         || disks.filter(Duration::isZero).isPresent()
                 ? PollMode.CHANGING
                 : result.pollMode();
-        Optional<Duration> background = steps.background().follow(asked, result, mode);
+        Optional<Duration> background = Stream.concat(
+                        steps.background().follow(asked, result, mode).stream(),
+                        Handovers.untilNextStep(result).stream())
+                .min(Duration::compareTo);
 
         // Report.
         if (reporting.isGone()) {

@@ -116,7 +116,8 @@ public final class RunningOperator implements AutoCloseable {
                 time,
                 Duration.ofMillis(500));
         connections = new ConnectionPool(clock);
-        reconciler = new ElasticClusterReconciler(client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections));
+        reconciler = new ElasticClusterReconciler(
+                client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections), connections);
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);

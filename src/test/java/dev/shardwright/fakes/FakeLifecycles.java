@@ -60,6 +60,16 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
     }
 
     @Override
+    default Reply<Outcome<Boolean>> areSnapshotPoliciesRunning() {
+        return accepted(cluster().runsSnapshotPolicies);
+    }
+
+    @Override
+    default Reply<Boolean> isWriting() {
+        return Reply.answer(cluster().indices.values().stream().anyMatch(index -> !index.writesInProgress.isEmpty()));
+    }
+
+    @Override
     default Reply<Outcome<Done>> moveToStep(String name, PolicyState from, Optional<String> to) {
         FakeIndex index = cluster().indices.get(name);
         if (index == null || !index.policyState.equals(Optional.of(from))) {

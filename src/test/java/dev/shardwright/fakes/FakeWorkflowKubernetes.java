@@ -411,6 +411,7 @@ public final class FakeWorkflowKubernetes extends NoKubernetes implements Workfl
                 identities,
                 link.is(ConnectionReason.ClusterHibernated),
                 recovery,
+                Optional.empty(),
                 redObservation,
                 ENDPOINT.target()));
     }

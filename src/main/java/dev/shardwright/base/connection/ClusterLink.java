@@ -54,7 +54,7 @@ public final class ClusterLink implements AutoCloseable {
                 secrets.of(ResourceID.fromResource(resource), ExternalCluster.secrets(cluster));
         return cluster.clusterRef() == null
                 ? ExternalCluster.find(cluster.external(), named)
-                : state(id(resource, cluster));
+                : duringHandover(resource, cluster, state(id(resource, cluster)));
     }
 
     /** The state of an ElasticCluster. */
@@ -64,7 +64,16 @@ public final class ClusterLink implements AutoCloseable {
 
     /** The state for a resource that takes part in a recovery, and so does not wait for its end. */
     public LinkState stateDuringRecovery(HasMetadata resource, HasCluster cluster) {
-        return cluster.clusterRef() == null ? state(resource, cluster) : state(id(resource, cluster), true);
+        return cluster.clusterRef() == null
+                ? state(resource, cluster)
+                : duringHandover(resource, cluster, state(id(resource, cluster), true));
+    }
+
+    private LinkState duringHandover(HasMetadata resource, HasCluster cluster, LinkState state) {
+        return entry(resource, cluster)
+                .flatMap(ClusterDirectory.Entry::handover)
+                .flatMap(stage -> LinkRule.handedOver(id(resource, cluster), stage, resource))
+                .orElse(state);
     }
 
     private static ResourceID id(HasMetadata resource, HasCluster cluster) {

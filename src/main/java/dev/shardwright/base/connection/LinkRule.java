@@ -2,10 +2,16 @@ package dev.shardwright.base.connection;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HandoverStatus;
+import dev.shardwright.api.kibana.Kibana;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.connection.directory.PausedLogins;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Remedies;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 
@@ -71,6 +77,24 @@ final class LinkRule {
                 ConnectionReason.ClusterRestoring,
                 "ElasticCluster " + id.getName()
                         + " is new, and serves no client yet: see its status.recovery. This resource continues when it does");
+    }
+
+    /**
+     * The state for a resource that must not use a cluster during its handover; empty for one that may. Elasticsearch writes and
+     * deletes snapshots also while it is read-only, so only this keeps two sites from writing to one repository.
+     */
+    static Optional<LinkState> handedOver(ResourceID id, HandoverStatus.Stage stage, HasMetadata resource) {
+        boolean takesLastBackup = resource instanceof SnapshotRepository
+                || (resource instanceof Snapshot
+                        && Labels.label(resource, HandoverStatus.LAST_BACKUP_OF).isPresent());
+        if (resource instanceof Kibana || (takesLastBackup && stage == HandoverStatus.Stage.Saving)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new LinkState.Unusable(
+                        ConnectionReason.ClusterHandedOver,
+                        "ElasticCluster " + id.getName()
+                                + " has a handover to its standby, and refuses changes. This resource continues if that is given up"));
     }
 
     private static LinkState hibernated(String name) {

@@ -15,12 +15,13 @@ import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.Printable;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code promote}. */
 @Command(
-        customSynopsis = "kubectl shardwright promote NAME [--as-is]",
+        customSynopsis = "kubectl shardwright promote NAME [--snapshot snapshot | --as-is]",
         description = {
             "It removes spec.restoreFrom.follow, and waits until the standby serves clients. This cannot be taken back.",
             "It then prints the command that lets the cluster write backups."
@@ -31,27 +32,51 @@ public final class PromoteCommand extends ChangingCommand {
     @Option(names = "--as-is", description = "serve the data that it has, without reading the repository")
     boolean asIs;
 
+    @Option(
+            names = "--snapshot",
+            paramLabel = "SNAPSHOT",
+            description = "serve exactly this snapshot, such as the one that hand-over has printed")
+    String wantedSnapshot;
+
     public PromoteCommand(Computer computer) {
         super(computer, OwnKind.ElasticCluster);
     }
 
     @Override
     void request(StoredResource before) {
+        if (asIs && wantedSnapshot != null) {
+            throw new CommandFailure("--as-is and --snapshot exclude each other");
+        }
+        if (HandOverCommand.handover(before)
+                .filter(status -> status.stage().blocks())
+                .isPresent()) {
+            throw new CommandFailure(
+                    before.id() + " of " + kubectl.currentContext()
+                            + " is the site that hands over. Run this command with the --context and the namespace of its standby");
+        }
         StandbyStatus standby = standby(before)
                 .orElseThrow(
                         () -> new CommandFailure(before.id() + " is no standby. Only a cluster that was created with"
                                 + " spec.restoreFrom.follow can be promoted. See: "
                                 + kubectl.advised("status", before.id().name())));
-        if (standby.stage() != Stage.Promoted) {
+        if (standby.stage() == Stage.Promoted) {
+            requireWantedData(before);
+        } else {
             if (!asIs && !hasRepository(before)) {
                 throw new CommandFailure("nothing was changed, because spec.restoreFrom of " + before.id()
                         + " was removed. Put it back, or serve the data that the standby has: "
                         + kubectl.advised("promote", before.id().name(), "--as-is"));
             }
             requireRunning(before);
-            tell(asIs ? ownData(before, standby) : newestBackup(before, standby));
-            if (asIs && !isDryRun) {
-                askForOwnData(before); // First, so that no restore starts for the removal of the field.
+            // These requests come first, so that no other restore starts for the removal of the field.
+            if (asIs) {
+                tell(ownData(before, standby));
+                ask(before, StandbyStatus.PROMOTE_AS_IS, "");
+            } else if (wantedSnapshot != null) {
+                tell("It will serve snapshot " + wantedSnapshot + ".");
+                askForSnapshot(before);
+            } else {
+                tell(newestBackup(before, standby));
             }
         }
         if ((isDryRun && hasRepository(before))
@@ -68,16 +93,46 @@ public final class PromoteCommand extends ChangingCommand {
         }
     }
 
-    private void askForOwnData(StoredResource cluster) {
-        kubectl.start(
-                        "annotate",
-                        cluster.id().kind().type(),
-                        cluster.id().name(),
-                        "--overwrite",
-                        StandbyStatus.PROMOTE_AS_IS + "=" + cluster.text("/status/clusterUUID"),
-                        "-o",
-                        "json")
-                .json();
+    /** Sets an annotation whose value begins with the UUID, so that it does not apply to a later cluster. */
+    private void ask(StoredResource cluster, String annotation, String rest) {
+        if (!isDryRun) {
+            RequestAnnotation.set(kubectl, cluster, annotation, cluster.text("/status/clusterUUID") + rest);
+        }
+    }
+
+    /** The operator begins the promotion when the repository lists the snapshot. If it does not, the standby goes on following. */
+    private void askForSnapshot(StoredResource cluster) {
+        ask(cluster, StandbyStatus.PROMOTE_SNAPSHOT, "/" + wantedSnapshot);
+        if (isDryRun) {
+            return;
+        }
+        try {
+            waitFor(cluster.id(), now -> !isFollowing(now), Optional.of(cluster));
+        } catch (CommandFailure e) {
+            StoredResource now = kubectl.read(cluster.id());
+            if (!isFollowing(now) || !now.isTrue("Stalled")) {
+                throw e;
+            }
+            RequestAnnotation.remove(kubectl, cluster, StandbyStatus.PROMOTE_SNAPSHOT);
+            throw new CommandFailure(
+                    "nothing was changed, and " + cluster.id() + " goes on following: "
+                            + kubectl.message(now, "Stalled"),
+                    e);
+        }
+    }
+
+    private static boolean isFollowing(StoredResource cluster) {
+        return standby(cluster).stream().allMatch(standby -> standby.stage() == Stage.Following);
+    }
+
+    /** Fails if the cluster was promoted with other data, for example by an earlier command or by an edit in Git. */
+    private void requireWantedData(StoredResource cluster) {
+        String served = standby(cluster).map(StandbyStatus::snapshot).orElse("");
+        if (wantedSnapshot != null && !served.matches(Pattern.quote(wantedSnapshot) + "(-[0-9a-f]{8})?")) {
+            throw new CommandFailure(cluster.id() + " was already promoted with snapshot " + served
+                    + ", and lacks the later writes in " + wantedSnapshot
+                    + ". Keep the old site, and see docs/disaster-recovery.md#get-a-newer-backup");
+        }
     }
 
     /** Prints the text, in a dry run to the error stream, because its output is a manifest. */
@@ -128,6 +183,7 @@ public final class PromoteCommand extends ChangingCommand {
     void finish(StoredResource before) {
         waitFor(before.id(), this::serves, Optional.of(before));
         StoredResource after = kubectl.read(before.id());
+        requireWantedData(after);
         computer.print(before.id() + " serves clients: " + Printable.message(after.text("/status/recovery/message")));
         if (!hasRepository(before)) {
             return;

@@ -14,6 +14,7 @@ import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
+import dev.shardwright.cluster.handover.plan.HandoverProgress;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
@@ -66,6 +67,7 @@ public record ReconcileResult(
         Map<String, Instant> unattendedSince,
         Optional<LastProgress> lastProgress,
         StatusAdditions additions,
+        Optional<HandoverProgress> handover,
         List<Referrer> referrers,
         Instant now) {
 
@@ -100,6 +102,7 @@ public record ReconcileResult(
                 Map.of(),
                 Optional.empty(),
                 StatusAdditions.NONE,
+                Optional.empty(),
                 List.of(),
                 now);
     }
@@ -116,6 +119,15 @@ public record ReconcileResult(
 
     public ReconcileResult with(StatusAdditions report) {
         return ReconcileResultBuilder.builder(this).additions(report).build();
+    }
+
+    public ReconcileResult withHandover(Optional<HandoverProgress> progress) {
+        return ReconcileResultBuilder.builder(this).handover(progress).build();
+    }
+
+    /** The handover for which the cluster refuses writes; empty if there is none. */
+    public Optional<HandoverProgress> blockingHandover() {
+        return handover.filter(progress -> progress.status().stage().blocks());
     }
 
     public ReconcileResult withReferrers(List<Referrer> found) {
@@ -250,7 +262,7 @@ public record ReconcileResult(
         return ClusterCommands.of(cluster);
     }
 
-    boolean isRed() {
+    public boolean isRed() {
         return facts().filter(known -> known.health().status() == ClusterHealth.Status.RED)
                 .isPresent();
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -54,9 +55,10 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
         return repository;
     }
 
-    /** Checks that no node is being restarted or removed. The restarts of an upgrade wait for its own snapshot. */
+    /** Checks that no node is being restarted or removed. The restarts of an upgrade wait for its own snapshot, and no node changes during a handover. */
     void checkNodes(Instant now) {
-        if (Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).isPresent()) {
+        if (Labels.label(snapshot, Labels.BEFORE_UPGRADE_OF).isPresent()
+                || Labels.label(snapshot, HandoverStatus.LAST_BACKUP_OF).isPresent()) {
             return;
         }
         Instant created = Timestamps.created(snapshot);

@@ -182,7 +182,7 @@ final class RecoveryPointWatch {
     }
 
     /**
-     * Sets the recovery point to Unknown after a failed check of the repository. If the cluster is only hibernated, the
+     * Sets the recovery point to Unknown after a failed check of the repository. If the cluster is only hibernated or handed over, the
      * point stays, because that says nothing about the snapshots.
      */
     SnapshotRepositoryStatus withdraw(
@@ -192,7 +192,7 @@ final class RecoveryPointWatch {
             Instant now) {
         done = Optional.empty();
         if (Conditions.find(failed.conditions(), RepositoryStatusFactory.READY)
-                .filter(ConnectionReason.ClusterHibernated::isOf)
+                .filter(ConnectionReason::isRequestedStop)
                 .isPresent()) {
             return hibernated(failed, now);
         }

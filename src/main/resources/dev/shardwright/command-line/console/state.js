@@ -27,6 +27,7 @@ const PROBLEM_IF_TRUE = new Set(['Stalled', 'Reconciling', 'CapacityAtRisk', 'Ov
 // make crds writes the next two lists.
 /** States that the user has asked for. */
 const REQUESTED = new Set([
+    'ClusterHandedOver',
     'ClusterHibernated',
     'DryRun',
     'Paused',

@@ -47,6 +47,7 @@ class PausedClusterTest {
                 false,
                 RecoveryState.NONE,
                 Optional.empty(),
+                Optional.empty(),
                 Target.outside(BaseUrl.of("https://es.example.org"), new Authentication.None(), new Trust.Public()));
         LinkState link = LinkRule.of(ResourceID.fromResource(cluster), Optional.of(cluster), Optional.of(entry), false);
         new TargetClusters(endpoint -> new FakeElasticsearch())

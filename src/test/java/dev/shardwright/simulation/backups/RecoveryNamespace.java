@@ -156,6 +156,7 @@ public final class RecoveryNamespace extends NoKubernetes {
                         steps.credentials().reconcile(spec, manager, seen, now).withLicense(license),
                 steps.executor(),
                 backups::follow,
+                steps.handover(),
                 (cluster, result, mode) -> {
                     kubernetes.clusterUid = cluster.getMetadata().getUid();
                     Optional<Entry> next =

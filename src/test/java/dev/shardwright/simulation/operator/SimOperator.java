@@ -123,6 +123,7 @@ public final class SimOperator {
                     this::credentials,
                     executor,
                     (result, repositories) -> StatusAdditions.NONE,
+                    (result, repositories) -> Optional.empty(),
                     (cluster, result, mode) -> {
                         listener.accept(result);
                         watch(this, result, mode);

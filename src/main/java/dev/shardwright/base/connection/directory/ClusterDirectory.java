@@ -1,6 +1,7 @@
 package dev.shardwright.base.connection.directory;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HasCluster;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.cache.CacheIndex;
@@ -43,6 +44,7 @@ public final class ClusterDirectory {
      * @param betweenRestarts whether that change waits for update.minReadySeconds
      * @param identities which identities of repositories its nodes can use
      * @param hibernated whether its nodes are stopped because the spec says so
+     * @param handover the stage of a handover that blocks its writes; empty if there is none
      * @param redObservation the state for which its repositories choose snapshots for red indices; empty if they do not
      * @param target the address for requests
      */
@@ -56,6 +58,7 @@ public final class ClusterDirectory {
             IdentitySupport identities,
             boolean hibernated,
             RecoveryState recovery,
+            Optional<HandoverStatus.Stage> handover,
             Optional<String> redObservation,
             Target target) {}
 

@@ -43,6 +43,15 @@ public interface HttpLifecycle extends LifecycleApi {
                 "/_tasks?actions=indices:admin/forcemerge*", LifecycleJson.Tasks.class, LifecycleJson.Tasks::any));
     }
 
+    /** Each write of a document, also a single one or one by query, reaches its shard as the action bulk[s]. */
+    @Override
+    default Reply<Boolean> isWriting() {
+        return client().ask(Request.get(
+                        "/_tasks?actions=indices:data/write/bulk%5Bs%5D*",
+                        LifecycleJson.Tasks.class, LifecycleJson.Tasks::any)
+                .as(Kind.TABLE));
+    }
+
     @Override
     default Reply<Outcome<Done>> merge(String index) {
         var merge = ForcemergeRequest.of(request -> request.index(index).maxNumSegments(1L));
@@ -119,6 +128,12 @@ public interface HttpLifecycle extends LifecycleApi {
     @Override
     default Reply<Outcome<Boolean>> arePoliciesRunning() {
         return client().ask(Request.get("/_ilm/status", LifecycleJson.Mode.class, LifecycleJson.Mode::isRunning)
+                .refusable());
+    }
+
+    @Override
+    default Reply<Outcome<Boolean>> areSnapshotPoliciesRunning() {
+        return client().ask(Request.get("/_slm/status", LifecycleJson.Mode.class, LifecycleJson.Mode::isRunning)
                 .refusable());
     }
 

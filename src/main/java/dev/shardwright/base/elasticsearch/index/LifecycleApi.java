@@ -20,6 +20,9 @@ public interface LifecycleApi {
     /** Whether a force merge is in progress, of any index and by any client. */
     Reply<Boolean> isMerging();
 
+    /** Whether a shard works on a request that writes or deletes documents, or has one in its queue. Fails unless all nodes answer. */
+    Reply<Boolean> isWriting();
+
     /**
      * Merges each shard of an index to one segment. This can take hours, and continues when the time limit of the call has
      * ended: {@link #isMerging} shows when it has finished.
@@ -47,6 +50,9 @@ public interface LifecycleApi {
 
     /** Whether ILM runs. It does not while it is stopping. */
     Reply<Outcome<Boolean>> arePoliciesRunning();
+
+    /** Whether SLM runs. It does not while it is stopping. */
+    Reply<Outcome<Boolean>> areSnapshotPoliciesRunning();
 
     /** Adds an index to a data stream, and takes another one out in the same step. */
     Reply<Outcome<Done>> addBackingIndex(String stream, String index, Optional<String> replaced);

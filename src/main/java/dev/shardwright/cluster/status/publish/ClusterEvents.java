@@ -35,6 +35,7 @@ public final class ClusterEvents {
             ConditionReason.NotFormed,
             ConditionReason.Recovering,
             ConditionReason.Standby,
+            ConditionReason.Handover,
             ConditionReason.TakingOver,
             ConditionReason.Hibernating,
             ConditionReason.Hibernated);

@@ -9,6 +9,7 @@ import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.base.kubernetes.status.StatusGate;
 import dev.shardwright.base.util.Backoff;
+import dev.shardwright.cluster.handover.plan.HandoverProgress;
 import dev.shardwright.cluster.status.PlannedChange;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -73,6 +74,7 @@ public final class StatusPace {
                 status.bootstrap(),
                 status.lastRestart(),
                 status.redIndices(),
+                Optional.ofNullable(status.handover()).map(HandoverProgress::position),
                 status.upgradeSnapshot() == null
                         ? null
                         : Arrays.<Object>asList(

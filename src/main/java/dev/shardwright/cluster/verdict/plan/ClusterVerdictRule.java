@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ElasticClusterStatusBuilder;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.Verdict;
@@ -42,6 +43,7 @@ public final class ClusterVerdictRule {
             ConditionReason.TakingOver,
             ConditionReason.Recovering,
             ConditionReason.Standby,
+            ConditionReason.Handover,
             ConditionReason.PlannedDowntime,
             ConditionReason.Hibernating,
             ConditionReason.Hibernated);
@@ -222,7 +224,7 @@ public final class ClusterVerdictRule {
      * settled cluster, the work of others comes first: a Restore says more than the copies that it starts.
      */
     private Stream<Claim> running() {
-        if (isStopped()) {
+        if (isStopped() || isHandedOver()) {
             return Stream.empty();
         }
         Stream<Claim> others = referrers.stream()
@@ -242,6 +244,9 @@ public final class ClusterVerdictRule {
     private Claim atRest() {
         if (isStopped()) {
             return new Claim(State.Stopped, message(ConditionType.Ready), onCluster("start"));
+        }
+        if (isHandedOver()) {
+            return new Claim(State.Stopped, message(ConditionType.Ready), null);
         }
         if (isStandby()) {
             return new Claim(State.Healthy, status.recovery().message(), null);
@@ -300,6 +305,10 @@ public final class ClusterVerdictRule {
                 && condition(ConditionType.Ready)
                         .filter(ConditionReason.Standby::isOf)
                         .isPresent();
+    }
+
+    private boolean isHandedOver() {
+        return status.handover() != null && status.handover().stage() == HandoverStatus.Stage.Done;
     }
 
     private boolean isStopped() {

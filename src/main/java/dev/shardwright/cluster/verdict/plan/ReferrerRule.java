@@ -48,6 +48,7 @@ public final class ReferrerRule {
             ConnectionReason.ClusterRestoring,
             ConnectionReason.ClusterIsStandby,
             ConnectionReason.ClusterHibernated,
+            ConnectionReason.ClusterHandedOver,
             RepositoryReason.ClusterChanging,
             RepositoryReason.NotVerifiedByAllNodes,
             SnapshotReason.ShardsMissing,
@@ -116,7 +117,7 @@ public final class ReferrerRule {
                 running,
                 result.map(Condition::getReason).orElse(""),
                 work.message(),
-                result.filter(ConnectionReason.ClusterHibernated::isOf).isPresent(),
+                result.filter(ConnectionReason::isRequestedStop).isPresent(),
                 Optional.of(work)));
     }
 

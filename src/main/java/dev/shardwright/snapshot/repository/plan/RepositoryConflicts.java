@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository.plan;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RepositoryReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
@@ -78,7 +79,7 @@ public final class RepositoryConflicts {
         return all.stream()
                 .filter(r -> !r.getMetadata().getUid().equals(mine.getMetadata().getUid()))
                 .filter(r -> !r.isMarkedForDeletion() && isOlder(r, mine) && writer.damages(r, credentials))
-                .filter(r -> isCredible(r, mine) && !isRefused(r))
+                .filter(r -> isCredible(r, mine) && !isRefused(r) && !isHandedOver(r))
                 .min(AGE)
                 .map(r -> "SnapshotRepository " + r.getMetadata().getNamespace() + "/"
                         + r.getMetadata().getName() + " writes to the same storage location, and two writers damage"
@@ -111,6 +112,13 @@ public final class RepositoryConflicts {
                         .filter(RepositoryReason.SecondWriter::isOf)
                         .filter(c -> repository.getMetadata().getGeneration().equals(c.getObservedGeneration()))
                         .isPresent();
+    }
+
+    /** Whether its cluster has stopped writing, so that the promoted standby can. */
+    private static boolean isHandedOver(SnapshotRepository repository) {
+        return Conditions.find(repository, RepositoryStatusFactory.READY)
+                .filter(ConnectionReason.ClusterHandedOver::isOf)
+                .isPresent();
     }
 
     private static boolean isOlder(SnapshotRepository one, SnapshotRepository other) {

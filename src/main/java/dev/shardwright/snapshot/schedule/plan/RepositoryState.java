@@ -43,6 +43,15 @@ public record RepositoryState(boolean isReady, Reason reason, String message) {
                     "ElasticCluster " + repository.getSpec().clusterName()
                             + " is hibernated, so no run starts. If one is due meanwhile, it starts when the nodes run again");
         }
+        if (Conditions.find(repository, "Ready")
+                .filter(ConnectionReason.ClusterHandedOver::isOf)
+                .isPresent()) {
+            return new RepositoryState(
+                    false,
+                    ConnectionReason.ClusterHandedOver,
+                    "ElasticCluster " + repository.getSpec().clusterName()
+                            + " was handed over to its standby, so no run starts");
+        }
         if (isOfStandby
                 || Conditions.find(repository, "Ready")
                         .filter(ConnectionReason.ClusterIsStandby::isOf)
@@ -60,11 +69,12 @@ public record RepositoryState(boolean isReady, Reason reason, String message) {
 
     /** Whether no run is due, and none counts as missed. */
     boolean holdsRuns() {
-        return isHibernated() || reason == ConnectionReason.ClusterIsStandby;
+        return isStopped() || reason == ConnectionReason.ClusterIsStandby;
     }
 
-    boolean isHibernated() {
-        return reason == ConnectionReason.ClusterHibernated;
+    /** Whether a user has hibernated the cluster, or handed it over. */
+    boolean isStopped() {
+        return reason == ConnectionReason.ClusterHibernated || reason == ConnectionReason.ClusterHandedOver;
     }
 
     private static RepositoryState not(ScheduleReason reason, String name, String message) {

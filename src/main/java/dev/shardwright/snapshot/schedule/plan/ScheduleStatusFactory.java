@@ -251,7 +251,7 @@ public record ScheduleStatusFactory(
                 view.runs().stream().filter(Run::isInProgress).findFirst();
         if (inProgress.isPresent()
                 && !view.repositoryState().isReady()
-                && !view.repositoryState().isHibernated()) {
+                && !view.repositoryState().isStopped()) {
             return new State(
                     "False",
                     view.repositoryState().reason(),

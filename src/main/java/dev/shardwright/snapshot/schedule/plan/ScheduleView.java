@@ -190,12 +190,12 @@ public record ScheduleView(
                 && Urgencies.of(repository().orElseThrow(), ready.get()) == Urgency.Never;
     }
 
-    /** Whether the stored status says that the cluster is hibernated, or a standby. */
+    /** Whether the stored status says that the cluster is hibernated, handed over, or a standby. */
     boolean heldRuns() {
-        return Conditions.saysClusterHibernated(schedule)
-                || Conditions.find(schedule, "Ready")
-                        .filter(ConnectionReason.ClusterIsStandby::isOf)
-                        .isPresent();
+        return Conditions.find(schedule, "Ready")
+                .filter(ready ->
+                        ConnectionReason.isRequestedStop(ready) || ConnectionReason.ClusterIsStandby.isOf(ready))
+                .isPresent();
     }
 
     /** The ElasticCluster of the repository, if it has one and it exists. */
