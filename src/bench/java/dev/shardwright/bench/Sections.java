@@ -15,6 +15,7 @@ import dev.shardwright.bench.sections.ShardsSection;
 import dev.shardwright.bench.sections.StandbySection;
 import dev.shardwright.bench.sections.StartSection;
 import dev.shardwright.bench.sections.StatusSection;
+import dev.shardwright.bench.sections.SwitchSection;
 import dev.shardwright.bench.sections.WatchingSection;
 import dev.shardwright.bench.sections.WideRestartSection;
 import dev.shardwright.bench.sections.ZonesSection;
@@ -51,7 +52,8 @@ final class Sections {
                 new RestartsSection(),
                 new DocumentsSection(),
                 new MappingSection(),
-                new StandbySection());
+                new StandbySection(),
+                new SwitchSection());
     }
 
     private static Stream<Section> all() {

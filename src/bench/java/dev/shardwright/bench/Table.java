@@ -16,7 +16,7 @@ final class Table {
 
     /** The sections that the manual shows. The page of the benchmark has all others. */
     private static final Set<String> FOR_USERS =
-            Set.of(Headline.ECK, Headline.RESTARTS, "fleet-100", "fleet-1000", "recovery", "standby");
+            Set.of(Headline.ECK, Headline.RESTARTS, "fleet-100", "fleet-1000", "recovery", "standby", "switch");
 
     private Table() {}
 

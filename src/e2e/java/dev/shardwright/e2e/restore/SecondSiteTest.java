@@ -143,7 +143,9 @@ class SecondSiteTest {
                         .required("_id")
                         .asText()))) {
             Waiting.until("some writes", SOON, second::progress, () -> writer.times() >= 5);
-            promoted = page.run("cluster.blocks.read_only");
+            String printed = page.run("hand-over search");
+            promoted = SecondSitePage.shell(
+                    page.block("--snapshot").replace("<name>", printed.substring(printed.lastIndexOf(' ') + 1)));
         }
 
         assertThat(first.elastic()
