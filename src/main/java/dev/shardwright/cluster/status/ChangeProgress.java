@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
@@ -17,6 +18,7 @@ import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.nodes.VolumeReplacement;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.SnapshotRules;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,8 +45,12 @@ final class ChangeProgress {
         return !report.plan().paused()
                 && !turnOfCommand
                 && (ClusterStatusFactory.reconciling(report).getStatus().equals("True")
-                        || (!report.hibernates()
-                                && !ReadyCondition.of(report).getStatus().equals("True")));
+                        || (!report.hibernates() && !works(ReadyCondition.of(report))));
+    }
+
+    /** A handover has its own findings, and its end is no ready cluster. */
+    private static boolean works(Condition ready) {
+        return ready.getStatus().equals("True") || ConditionReason.Handover.isOf(ready);
     }
 
     /**

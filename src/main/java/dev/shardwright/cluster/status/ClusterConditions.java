@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 
@@ -16,5 +17,9 @@ final class ClusterConditions {
     static Condition of(
             ReconcileResult report, ConditionType type, String status, ConditionReason reason, String message) {
         return Conditions.of(report.cluster(), report.now(), type.name(), status, reason, message);
+    }
+
+    static Condition of(ReconcileResult report, ConditionType type, ConditionReason reason, Message message) {
+        return Conditions.of(report.cluster(), report.now(), type.name(), reason.status(), reason, message);
     }
 }

@@ -17,6 +17,7 @@ import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.DeploymentHealth;
+import dev.shardwright.cluster.handover.plan.HandoverProgress;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
@@ -77,6 +78,7 @@ public final class ClusterStatusFactory {
                 .snapshotsRunningSince(
                         report.plan().snapshots().since().map(Timestamps::text).orElse(null))
                 .recovery(report.additions().recovery().orElse(null))
+                .handover(report.handover().map(HandoverProgress::status).orElse(null))
                 .recoveryPoint(report.additions().recoveryPoint().orElse(null))
                 .redIndices(RedIndicesStatus.of(report).orElse(null))
                 .findings(findings.toStatus())

@@ -6,6 +6,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -70,6 +71,10 @@ final class ReadyCondition {
                             + report.nodes().members() + " of "
                             + report.nodes().wanted() + " nodes are in the cluster" + oldNodes(report) + "; health "
                             + ConditionMessages.of(facts.get(), report.commands()));
+        }
+        Optional<Message> handover = HandoverMessages.ready(report);
+        if (handover.isPresent()) {
+            return ClusterConditions.of(report, ConditionType.Ready, ConditionReason.Handover, handover.get());
         }
         return condition(
                 report,

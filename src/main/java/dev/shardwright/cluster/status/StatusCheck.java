@@ -7,6 +7,7 @@ import dev.shardwright.cluster.plan.checks.MinReadyWait;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.volumes.VolumeSizes;
 import dev.shardwright.cluster.trial.plan.TrialMessages;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -18,12 +19,18 @@ enum StatusCheck {
     SickNode(Kind.CAUSE_OF_OUTAGE, UnhealthyNodeFindings::of),
     RefusedObject(Kind.CAUSE, ChangeFindings::refusedObjects),
     Recovery(Kind.CAUSE_OF_OUTAGE, report -> Finding.of(report.additions().problem())),
+    Handover(Kind.CAUSE, report -> Finding.of(HandoverMessages.problem(report))),
     Trial(
             Kind.CAUSE,
             report -> Finding.of(TrialMessages.failure(report.plan().trials().toStatus()))),
     UpgradeSnapshot(Kind.CAUSE, UpgradeFindings::held),
     RefusedRequest(Kind.CAUSE_OF_OUTAGE, RefusedRequests::of),
-    RefusedStep(Kind.CAUSE, report -> Finding.of(FailedStep.problem(report.seen(), report.plan(), report.commands()))),
+    RefusedStep(
+            Kind.CAUSE,
+            report -> Finding.of(
+                    report.blockingHandover().isPresent()
+                            ? Optional.empty()
+                            : FailedStep.problem(report.seen(), report.plan(), report.commands()))),
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
     BrokenWordList(Kind.CAUSE, WordListFindings::heldRestart),

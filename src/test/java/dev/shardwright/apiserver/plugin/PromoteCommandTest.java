@@ -136,6 +136,41 @@ class PromoteCommandTest {
     }
 
     @Test
+    void namedSnapshotIsAskedForWithoutAFieldInTheSpec() {
+        standby("snapshot: old");
+        repository("", "Ready False SecondWriter confirm the succession");
+        user.operatorWrites("esc/es", PROMOTED.replace("Promoted", "Promoted, snapshot: last"));
+
+        Kubectl promote = user.run("promote", "es", "--snapshot", "last");
+
+        assertThat(promote.exitCode()).as(promote.output()).isZero();
+        assertThat(user.get("esc/es")
+                        .at("/metadata/annotations")
+                        .path(StandbyStatus.PROMOTE_SNAPSHOT)
+                        .asText())
+                .isEqualTo("uuid/last");
+        assertThat(user.get("esc/es").at("/spec/restoreFrom").fieldNames())
+                .toIterable()
+                .containsExactly("repositoryRef");
+        assertThat(user.run("promote", "es", "--snapshot", "later").output())
+                .contains("already promoted with snapshot last");
+    }
+
+    @Test
+    void unknownSnapshotLeavesTheStandbyFollowing() {
+        standby("snapshot: old");
+        user.operatorWrites("esc/es", conditions("Stalled True RefreshBlocked there is no snapshot typo"));
+
+        Kubectl promote = user.run("promote", "es", "--snapshot", "typo");
+
+        assertThat(promote.exitCode()).isEqualTo(1);
+        assertThat(promote.output()).contains("nothing was changed", "no snapshot typo");
+        assertThat(follows()).isTrue();
+        assertThat(user.get("esc/es").at("/metadata/annotations").has(StandbyStatus.PROMOTE_SNAPSHOT))
+                .isFalse();
+    }
+
+    @Test
     void statusShowsTheAgeOfTheData() {
         standby("snapshot: old");
 

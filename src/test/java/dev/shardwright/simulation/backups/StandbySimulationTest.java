@@ -79,6 +79,38 @@ class StandbySimulationTest {
         }
     }
 
+    private static void askForSnapshot(TwoSites sites, String uuid, String snapshot) {
+        sites.world.resource().annotate(Map.of(StandbyStatus.PROMOTE_SNAPSHOT, uuid + "/" + snapshot));
+        sites.world.operator().specChanged();
+    }
+
+    @Test
+    void namedSnapshotPromotesWhenTheRepositoryListsItAndCountsOnlyUntilThen() {
+        TwoSites sites = following(0);
+        askForSnapshot(sites, sites.world.resource().live().getStatus().clusterUUID(), BACKUPS.get(1).name);
+        sites.await("the stop", () -> sites.reason("Stalled", "True").equals("RefreshBlocked"));
+        assertThat(sites.standby().orElseThrow().stage()).isEqualTo(Stage.Following);
+
+        sites.mayServe = true;
+        sites.publish(1);
+        sites.publish(2);
+        sites.awaitServing();
+
+        sites.assertEquals(SECOND);
+        sites.pass(Duration.ofMinutes(1));
+        assertThat(sites.namespace.kubernetes.recovery.declared().orElseThrow().snapshot())
+                .isNull();
+    }
+
+    @Test
+    void snapshotThatWasNamedForAnotherClusterPromotesNothing() {
+        TwoSites sites = following(0);
+        askForSnapshot(sites, "another", BACKUPS.get(0).name);
+        sites.publish(1);
+
+        assertThat(sites.awaitData(1).standby().orElseThrow().stage()).isEqualTo(Stage.Following);
+    }
+
     @Test
     void noDecisionReadsAStoredMessage() {
         Iterator<TwoSites> sites =

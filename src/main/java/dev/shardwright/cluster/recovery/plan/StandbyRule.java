@@ -91,13 +91,22 @@ public final class StandbyRule implements RecoverySteps {
                     : rule;
         }
         // The removal of all of spec.restoreFrom is no promotion, because a revert in Git removes it too.
-        boolean promotes = hasBegun || isAskedAsIs(cluster) || (from.isPresent() && !follows);
+        boolean promotes = hasBegun || isAskedAsIs(cluster) || hasNamedSnapshot(rule) || (from.isPresent() && !follows);
         return new StandbyRule(
                 rule,
                 promotes ? Stage.Promoting : Stage.Following,
                 new Refreshes(rule.restores(), recorded),
                 withoutPrimary,
                 now);
+    }
+
+    /** Whether the repository lists the snapshot that a user has named for the promotion. Until then, the user can take it back. */
+    private static boolean hasNamedSnapshot(RecoveryRule rule) {
+        return PromotedSnapshot.of(rule.cluster()).isPresent()
+                && rule.repository()
+                        .flatMap(rule::currentChoice)
+                        .map(RecoveryChoice::snapshot)
+                        .isPresent();
     }
 
     /** Whether a user has asked to serve what is there. The UUID keeps that from applying to a later cluster. */
