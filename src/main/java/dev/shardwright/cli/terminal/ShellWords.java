@@ -3,6 +3,7 @@ package dev.shardwright.cli.terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Writes words so that a shell reads them as they are. */
 public final class ShellWords {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@+,-][A-Za-z0-9_./:@+,=-]*");
+    
 
     private ShellWords() {}
 
@@ -18,12 +19,11 @@ public final class ShellWords {
         return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
     }
 
-    public static String quoted(String word) {
-        if (PLAIN.matcher(word).matches()) {
-            return word;
-        }
+    /** A character that a terminal does not show is written as its code. */
+public static String quoted(String word) {
+        
         if (word.codePoints().noneMatch(Printable::isInvisible)) {
-            return ClusterCommands.quoted(word);
+            return Remedies.quoted(word);
         }
         return "$'" + HexFormat.of().withPrefix("\\x").formatHex(word.getBytes(UTF_8)) + "'";
     }

@@ -51,7 +51,7 @@ final class ReasonAdvice {
      * Returns the advice for a reason, without the sentences whose command was printed, or lacks a name. Empty if
      * nothing is left.
      */
-    String of(String condition, String reason, PrintedSentences printed) {
+    String of(String condition, String reason, PrintedMessages printed) {
         String key = "advice|" + (id.isCluster() ? condition : id.kind()) + "|" + reason + "|";
         String help = table.lines()
                 .filter(row -> row.startsWith(key))

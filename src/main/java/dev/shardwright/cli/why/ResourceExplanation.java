@@ -51,7 +51,7 @@ final class ResourceExplanation {
     private final List<ContentObject> objects;
     private final ReasonAdvice advice;
 
-    private final PrintedSentences printed = new PrintedSentences();
+    private final PrintedMessages printed = new PrintedMessages();
     private final StringBuilder screen = new StringBuilder();
 
     ResourceExplanation(StoredResource resource, Optional<String> downFor, UserKubectl kubectl) {
@@ -179,28 +179,22 @@ final class ResourceExplanation {
             }
         }
         for (FindingStatus finding : cluster.findings()) {
-            String message = shown(finding.message());
-            if (!printed.rest(message).isEmpty()) {
-                addParagraph(
-                        title(finding.reason(), stalledReason),
-                        printed.take(message),
-                        toDo("Stalled", finding.reason()));
-            }
+            String message = printed.take(shown(finding.message()));
+if (!message.isEmpty()) { addParagraph(title(finding.reason(), stalledReason), message, toDo("Stalled", finding.reason())); }
         }
         boolean isBlocked = resource.isTrue("Stalled") || stalledReason.equals("WaitingForRepository");
         Set<String> reasons = new HashSet<>(Set.of(stalledReason));
         for (Condition problem : problems) {
             if (reasons.add(problem.getReason())) {
-                boolean nodesSayIt = problem.getReason().equals("ChangesPending") && !waiting.isEmpty();
-                addUnlessEmpty(
-                        title(problem),
-                        nodesSayIt ? "" : printed.take(kubectl.message(resource, problem.getType())),
-                        isBlocked && CONSEQUENCES.contains(problem.getType())
-                                ? ""
-                                : toDo(problem.getType(), problem.getReason()));
-            }
-        }
-    }
+                addUnlessEmpty(title(problem), isSummary(problem) ? "" : printed.take(kubectl.message(resource, problem.getType())),
+isBlocked && CONSEQUENCES.contains(problem.getType()) ? "" : toDo(problem.getType(), problem.getReason())); } } }
+
+/** Whether the message of a condition of a cluster only sums up those of its nodes or its findings. */
+private boolean isSummary(Condition problem) {
+boolean hasCause = resource.isTrue("Stalled") && !cluster.findings().isEmpty();
+return switch (problem.getReason()) {
+case "ChangesPending", "NodesMissing" -> hasCause || !waiting.isEmpty();
+default -> hasCause && problem.getType().equals("Ready"); }; }
 
     private String toDo(String condition, String reason) {
         String text = advice.of(condition, reason, printed);
@@ -242,14 +236,14 @@ final class ResourceExplanation {
                     .advised("why", other.resource());
             return other.resource()
                     + (other.reason() == null ? "" : ": " + other.reason())
-                    + indented(printed.rest(message).isEmpty() ? "" : message)
+                    + indented(printed.contains(message) ? "" : message)
                     + indented(next.equals(why) ? "" : "See: " + why);
         }));
         section(
                 "Running",
                 cluster.work().stream()
                         .map(work -> (work.resource() == null ? "" : work.resource() + ": ") + shown(work.message()))
-                        .filter(work -> !printed.rest(work).isEmpty()));
+                        .filter(work -> !printed.contains(work)));
     }
 
     /**
@@ -269,10 +263,15 @@ final class ResourceExplanation {
                                     ? ""
                                     : ", " + node.intent())
                             + (node.blockedBy() == null ? "" : ", blocked by " + node.blockedBy())
-                            + indented(isShared ? "" : printed.rest(messages.get(i)));
+                            + indented(isShared || isExplained(node) || printed.contains(messages.get(i)) ? "" : messages.get(i));
                 }));
-        messages.forEach(printed::add);
-    }
+        messages.forEach(printed::add); }
+
+/** Whether the verdict or a finding has what this node waits for. That about an unhealthy node has only its own answer. */
+private boolean isExplained(NodePlanStatus node) {
+return "Paused".equals(node.blockedBy()) || ("Stalled".equals(node.blockedBy()) && resource.isTrue("Stalled"))
+|| cluster.findings().stream().filter(finding -> !"NodeUnhealthy".equals(finding.reason()))
+.anyMatch(finding -> List.of(finding.subject().split(",", -1)).contains(node.node())); }
 
     /**
      * Returns a line for a node that has crashed within a day, and runs again. One that does not run again is left out,
@@ -348,7 +347,7 @@ final class ResourceExplanation {
 
     private void addList(String label, RecoveryPoint.Parts parts) {
         if (parts != null
-                && !printed.rest(label + ": " + RecoveryParts.text(parts)).isEmpty()) {
+                && !printed.contains(label + ": " + RecoveryParts.text(parts))) {
             addPart(label, RecoveryParts.text(parts));
         }
     }

@@ -94,15 +94,33 @@ class WhyCommandTest {
                         "RecoveryBlocked\n  What to do: ",
                         "grant a role",
                         "add a node",
-                        "a node starts\n",
+                        "es-node-0, Joining\n",
                         "(see above)")
                 .containsOnlyOnce("no bucket")
                 .containsOnlyOnce("Create it")
-                .doesNotContain("Next:", "What to do: wait");
+                .doesNotContain("Next:", "What to do: wait", "a node starts");
     }
 
     @Test
-    void adviceIsSaidOnceAndNotUnderStalled() {
+void aFailingNodeIsExplainedOnceAndAnotherMessageStaysWhole() {
+        String log = "To see its log: kubectl logs es-node-%d -n " + user.namespace();
+        String finding = "es-node-0, es-node-1: the index is too old. " + log.formatted(0);
+        cluster("""
+                verdict: {state: NeedsAction, cause: "es-node-0, es-node-1: the index is too old", message: "%1$s"}
+                plan:
+                - {node: es-node-0, intent: Keep, state: Failing, message: "the index is too old. %2$s"}
+                - {node: es-node-1, intent: Keep, state: Failing, message: "the index is too old. %3$s"}
+                findings:
+                - {check: FailingNode, reason: NodesFailing, subject: "es-node-0,es-node-1", message: "%1$s"}
+                - {check: Setup, reason: ActionRecommended, message: "a role is missing. Correct it"}
+                - {check: Setup, reason: ActionRecommended, message: "a key is old. Correct it"}""".formatted(finding, log.formatted(0), log.formatted(1)),
+                "Ready False NodesMissing es-node-0, es-node-1: the index is too old; 1 of 3 nodes are in the cluster",
+                "Stalled True NodesFailing " + finding);
+
+        assertThat(why("es")).containsOnlyOnce("too old").contains("a role is missing. Correct it", "a key is old. Correct it");
+}
+
+@Test void adviceIsSaidOnceAndNotUnderStalled() {
         String action = "most data is gone. Restore it";
         cluster("""
                 verdict: {state: Healthy, cause: "3/3 nodes are ready. Advice: %1$s", message: 3/3 nodes are ready}
