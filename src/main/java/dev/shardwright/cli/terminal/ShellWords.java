@@ -2,16 +2,13 @@ package dev.shardwright.cli.terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Remedies;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes words so that a shell reads them as they are. */
 public final class ShellWords {
-    
 
     private ShellWords() {}
 
@@ -20,8 +17,8 @@ public final class ShellWords {
     }
 
     /** A character that a terminal does not show is written as its code. */
-public static String quoted(String word) {
-        
+    public static String quoted(String word) {
+
         if (word.codePoints().noneMatch(Printable::isInvisible)) {
             return Remedies.quoted(word);
         }

@@ -180,21 +180,32 @@ final class ResourceExplanation {
         }
         for (FindingStatus finding : cluster.findings()) {
             String message = printed.take(shown(finding.message()));
-if (!message.isEmpty()) { addParagraph(title(finding.reason(), stalledReason), message, toDo("Stalled", finding.reason())); }
+            if (!message.isEmpty()) {
+                addParagraph(title(finding.reason(), stalledReason), message, toDo("Stalled", finding.reason()));
+            }
         }
         boolean isBlocked = resource.isTrue("Stalled") || stalledReason.equals("WaitingForRepository");
         Set<String> reasons = new HashSet<>(Set.of(stalledReason));
         for (Condition problem : problems) {
             if (reasons.add(problem.getReason())) {
-                addUnlessEmpty(title(problem), isSummary(problem) ? "" : printed.take(kubectl.message(resource, problem.getType())),
-isBlocked && CONSEQUENCES.contains(problem.getType()) ? "" : toDo(problem.getType(), problem.getReason())); } } }
+                addUnlessEmpty(
+                        title(problem),
+                        isSummary(problem) ? "" : printed.take(kubectl.message(resource, problem.getType())),
+                        isBlocked && CONSEQUENCES.contains(problem.getType())
+                                ? ""
+                                : toDo(problem.getType(), problem.getReason()));
+            }
+        }
+    }
 
-/** Whether the message of a condition of a cluster only sums up those of its nodes or its findings. */
-private boolean isSummary(Condition problem) {
-boolean hasCause = resource.isTrue("Stalled") && !cluster.findings().isEmpty();
-return switch (problem.getReason()) {
-case "ChangesPending", "NodesMissing" -> hasCause || !waiting.isEmpty();
-default -> hasCause && problem.getType().equals("Ready"); }; }
+    /** Whether the message of a condition of a cluster only sums up those of its nodes or its findings. */
+    private boolean isSummary(Condition problem) {
+        boolean hasCause = resource.isTrue("Stalled") && !cluster.findings().isEmpty();
+        return switch (problem.getReason()) {
+            case "ChangesPending", "NodesMissing" -> hasCause || !waiting.isEmpty();
+            default -> hasCause && problem.getType().equals("Ready");
+        };
+    }
 
     private String toDo(String condition, String reason) {
         String text = advice.of(condition, reason, printed);
@@ -263,15 +274,23 @@ default -> hasCause && problem.getType().equals("Ready"); }; }
                                     ? ""
                                     : ", " + node.intent())
                             + (node.blockedBy() == null ? "" : ", blocked by " + node.blockedBy())
-                            + indented(isShared || isExplained(node) || printed.contains(messages.get(i)) ? "" : messages.get(i));
+                            + indented(
+                                    isShared || isExplained(node) || printed.contains(messages.get(i))
+                                            ? ""
+                                            : messages.get(i));
                 }));
-        messages.forEach(printed::add); }
+        messages.forEach(printed::add);
+    }
 
-/** Whether the verdict or a finding has what this node waits for. That about an unhealthy node has only its own answer. */
-private boolean isExplained(NodePlanStatus node) {
-return "Paused".equals(node.blockedBy()) || ("Stalled".equals(node.blockedBy()) && resource.isTrue("Stalled"))
-|| cluster.findings().stream().filter(finding -> !"NodeUnhealthy".equals(finding.reason()))
-.anyMatch(finding -> List.of(finding.subject().split(",", -1)).contains(node.node())); }
+    /** Whether the verdict or a finding has what this node waits for. That about an unhealthy node has only its own answer. */
+    private boolean isExplained(NodePlanStatus node) {
+        return "Paused".equals(node.blockedBy())
+                || ("Stalled".equals(node.blockedBy()) && resource.isTrue("Stalled"))
+                || cluster.findings().stream()
+                        .filter(finding -> !"NodeUnhealthy".equals(finding.reason()))
+                        .anyMatch(finding ->
+                                List.of(finding.subject().split(",", -1)).contains(node.node()));
+    }
 
     /**
      * Returns a line for a node that has crashed within a day, and runs again. One that does not run again is left out,
@@ -346,8 +365,7 @@ return "Paused".equals(node.blockedBy()) || ("Stalled".equals(node.blockedBy()) 
     }
 
     private void addList(String label, RecoveryPoint.Parts parts) {
-        if (parts != null
-                && !printed.contains(label + ": " + RecoveryParts.text(parts))) {
+        if (parts != null && !printed.contains(label + ": " + RecoveryParts.text(parts))) {
             addPart(label, RecoveryParts.text(parts));
         }
     }

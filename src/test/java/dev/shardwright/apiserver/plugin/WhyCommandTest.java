@@ -102,10 +102,11 @@ class WhyCommandTest {
     }
 
     @Test
-void aFailingNodeIsExplainedOnceAndAnotherMessageStaysWhole() {
+    void aFailingNodeIsExplainedOnceAndAnotherMessageStaysWhole() {
         String log = "To see its log: kubectl logs es-node-%d -n " + user.namespace();
         String finding = "es-node-0, es-node-1: the index is too old. " + log.formatted(0);
-        cluster("""
+        cluster(
+                """
                 verdict: {state: NeedsAction, cause: "es-node-0, es-node-1: the index is too old", message: "%1$s"}
                 plan:
                 - {node: es-node-0, intent: Keep, state: Failing, message: "the index is too old. %2$s"}
@@ -117,10 +118,13 @@ void aFailingNodeIsExplainedOnceAndAnotherMessageStaysWhole() {
                 "Ready False NodesMissing es-node-0, es-node-1: the index is too old; 1 of 3 nodes are in the cluster",
                 "Stalled True NodesFailing " + finding);
 
-        assertThat(why("es")).containsOnlyOnce("too old").contains("a role is missing. Correct it", "a key is old. Correct it");
-}
+        assertThat(why("es"))
+                .containsOnlyOnce("too old")
+                .contains("a role is missing. Correct it", "a key is old. Correct it");
+    }
 
-@Test void adviceIsSaidOnceAndNotUnderStalled() {
+    @Test
+    void adviceIsSaidOnceAndNotUnderStalled() {
         String action = "most data is gone. Restore it";
         cluster("""
                 verdict: {state: Healthy, cause: "3/3 nodes are ready. Advice: %1$s", message: 3/3 nodes are ready}

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.cli.takeover.objects.CommandLines;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.operator.Main;
@@ -47,7 +47,7 @@ public record TakeoverProcess(TestNamespace namespace, List<String> usual) {
                 .as("commands with " + text + " in " + printed.output())
                 .hasSize(1);
         String function =
-                PROGRAM + "() { " + program().stream().map(CommandLines::quoted).collect(joining(" ")) + " \"$@\"; }\n";
+                PROGRAM + "() { " + program().stream().map(Remedies::quoted).collect(joining(" ")) + " \"$@\"; }\n";
         return succeeded(execute(List.of("bash", "-ec", function + commands.getFirst()), Optional.empty()));
     }
 

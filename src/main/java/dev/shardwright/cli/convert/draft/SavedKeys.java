@@ -2,6 +2,7 @@ package dev.shardwright.cli.convert.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.kubernetes.KibanaNames;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cli.convert.source.Settings;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class SavedKeys {
     private final Set<String> unknownSecrets = new TreeSet<>();
 
     SavedKeys(String namespace) {
-        kubectl = namespace.isEmpty() ? "kubectl" : "kubectl -n " + quoted(namespace);
+        kubectl = namespace.isEmpty() ? "kubectl" : "kubectl -n " + Remedies.quoted(namespace);
     }
 
     /**
@@ -39,7 +40,7 @@ public final class SavedKeys {
         String range = written.contains(".") ? "" : "/^ *\\(xpack.\\)*" + section + ":/,$";
         inFile.put(
                 setting,
-                value(kind, name, file) + " | sed -n " + quoted(range + "s/^ *" + written + ": *//p")
+                value(kind, name, file) + " | sed -n " + Remedies.quoted(range + "s/^ *" + written + ": *//p")
                         + " | head -n 1 | sed 's/ #.*//' | xargs");
     }
 
@@ -64,7 +65,8 @@ public final class SavedKeys {
                                 "secret",
                                 secret.path("name").asText(),
                                 secret.path("key").asText())
-                        : kubectl + " exec " + quoted("deployment/" + deployment) + " -- printenv " + quoted(name));
+                        : kubectl + " exec " + Remedies.quoted("deployment/" + deployment) + " -- printenv "
+                                + Remedies.quoted(name));
     }
 
     public void addSecureSetting(String setting, String secret, String key) {
@@ -110,10 +112,6 @@ public final class SavedKeys {
 
     private String value(String kind, String name, String key) {
         String template = "{{index .data \"" + key + "\"" + (kind.equals("secret") ? " | base64decode" : "") + "}}";
-        return kubectl + " get " + kind + " " + quoted(name) + " -o go-template=" + quoted(template);
-    }
-
-    private static String quoted(String word) {
-        return word.matches("\\w[\\w./-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return kubectl + " get " + kind + " " + Remedies.quoted(name) + " -o go-template=" + Remedies.quoted(template);
     }
 }

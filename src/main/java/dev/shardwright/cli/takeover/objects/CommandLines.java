@@ -1,7 +1,7 @@
 package dev.shardwright.cli.takeover.objects;
 
+import dev.shardwright.base.kubernetes.Remedies;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
  * @param options the options of this run that each further run needs, too
  */
 public record CommandLines(List<String> program, List<String> connection, List<String> options) {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+=:,./-]*");
 
     /** Replaces the namespace, if there is one. */
     public CommandLines inNamespace(String namespace) {
@@ -33,15 +32,10 @@ public record CommandLines(List<String> program, List<String> connection, List<S
     }
 
     private static String line(List<List<String>> parts) {
-        return joined(parts).stream().map(CommandLines::quoted).collect(Collectors.joining(" "));
+        return joined(parts).stream().map(Remedies::quoted).collect(Collectors.joining(" "));
     }
 
     private static List<String> joined(List<List<String>> parts) {
         return parts.stream().flatMap(List::stream).toList();
-    }
-
-    /** Returns the text as one word of a POSIX shell. */
-    public static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }
