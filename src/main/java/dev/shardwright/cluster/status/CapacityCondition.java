@@ -12,9 +12,6 @@ import java.util.Optional;
 
 /** CapacityAtRisk: the disks fill up soon, or have no room for the shards of a lost node. */
 final class CapacityCondition {
-    private static final String HELP =
-            ". Enlarge the volumes, add nodes, or delete indices that a snapshot has: others are lost";
-
     private CapacityCondition() {}
 
     /** The condition, if there is a risk. While it is not known whether there is one, the condition does not change. */
@@ -28,7 +25,7 @@ final class CapacityCondition {
                         report,
                         ConditionType.CapacityAtRisk,
                         risk.fillsUp() ? ConditionReason.DisksFillUp : ConditionReason.NoRoomForLostNode,
-                        message(risk)
+                        message(risk) + ". Enlarge the volumes" + ConditionMessages.otherWaysToRoom(report)
                                 + SizeAdvice.toGrow(report.cluster().getSpec().nodePools())));
     }
 
@@ -45,6 +42,6 @@ final class CapacityCondition {
             parts.add("if a node of " + String.join(" or ", risk.pools())
                     + " is lost, the other nodes have no room for all of its shards below the low disk watermark");
         }
-        return String.join("; ", parts) + HELP;
+        return String.join("; ", parts);
     }
 }

@@ -187,9 +187,16 @@ final class ConditionMessages {
                 : Optional.of("Elasticsearch refuses writes to " + ShortList.of(blocks.floodStage(), MOST_NODES)
                         + ": a disk" + fullDisks(known)
                         + " has exceeded the flood-stage watermark (index.blocks.read_only_allow_delete). Raise"
-                        + " storage.size, add nodes, or delete indices that a snapshot has: others are lost. The block ends when the disk is below the high"
+                        + " storage.size" + otherWaysToRoom(report) + ". The block ends when the disk is below the high"
                         + " watermark"
                         + SizeAdvice.toGrow(report.cluster().getSpec().nodePools()));
+    }
+
+    /** The end of the advice to enlarge the volumes. The next refresh of a standby would bring deleted indices back. */
+    static String otherWaysToRoom(ReconcileResult report) {
+        return report.isStandby()
+                ? ", or add nodes"
+                : ", add nodes, or delete indices that a snapshot has: others are lost";
     }
 
     private static String text(NodePlan node) {

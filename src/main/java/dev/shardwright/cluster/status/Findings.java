@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 final class Findings {
 
     private static final int MOST = 20;
+
+    private static final Set<ConditionReason> BLOCKED_BY_INDICES =
+            Set.of(ConditionReason.UpgradeBlocked, ConditionReason.NoRoomForShards, ConditionReason.OnlyCopyOfShard);
 
     private record Entry(StatusCheck check, Finding finding) {}
 
@@ -78,7 +82,16 @@ final class Findings {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return stalled(
-                first.reason(), first.message() + (others.isEmpty() ? "" : ". More in status.findings: " + others));
+                first.reason(),
+                first.message() + forStandby(first) + (others.isEmpty() ? "" : ". More in status.findings: " + others));
+    }
+
+    /** Says where to follow an advice about indices. A standby restores no backup while a change of its spec waits. */
+    private String forStandby(Finding finding) {
+        return report.isStandby() && BLOCKED_BY_INDICES.contains(finding.reason())
+                ? ". This is a standby, so change indices only at the first site, and revert the spec until a backup has"
+                        + " brought that change"
+                : "";
     }
 
     private Condition stalled(ConditionReason reason, String message) {

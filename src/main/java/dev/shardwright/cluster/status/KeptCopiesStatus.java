@@ -15,8 +15,14 @@ final class KeptCopiesStatus {
 
     private KeptCopiesStatus() {}
 
-    /** The kept copies for the status, the largest first. The stored list stays while the cluster has not answered. */
+    /**
+     * The kept copies for the status, the largest first. The stored list stays while the cluster has not answered. A
+     * standby lists none, because only the first site can delete them for good.
+     */
     static List<KeptCopy> of(ReconcileResult report) {
+        if (report.isStandby()) {
+            return List.of();
+        }
         Optional<Map<String, Long>> read = report.facts().flatMap(Known::keptCopies);
         if (read.isEmpty()) {
             ElasticClusterStatus stored = report.cluster().getStatus();
