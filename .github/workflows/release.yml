@@ -101,7 +101,7 @@ jobs:
     needs: jar
     strategy:
       matrix:
-        runner: [ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+        runner: [ubuntu-24.04-arm, macos-15, macos-15-intel]
     runs-on: ${{ matrix.runner }}
     permissions:
       actions: read
@@ -117,8 +117,7 @@ jobs:
       - run: gh run download "$GITHUB_RUN_ID" --name jar --dir target
       - run: deploy/plugin/build target/shardwright-*-runner.jar
       - name: Start the plugin
-        run: |
-          for launcher in target/plugin/kubectl-shardwright*; do "$launcher" preview --offline samples/quickstart.yaml; done
+        run: target/plugin/kubectl-shardwright preview --offline samples/quickstart.yaml
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: plugin-${{ matrix.runner }}

@@ -68,12 +68,10 @@ class ReleaseTest {
                 "jdk/bin/jlink",
                 "for last; do :; done; mkdir \"$last\"; echo 25 >\"$last/release\"; ln -s release \"$last/link\"");
         runner.program("uname", "if [ \"${1:-}\" = -m ]; then echo x86_64; else echo Linux; fi");
-        for (String other : List.of("darwin-arm64", "windows-amd64")) {
-            Files.writeString(
-                    Files.createDirectories(work.resolve("target/archives"))
-                            .resolve("kubectl-shardwright-" + other + ".tar.gz"),
-                    other);
-        }
+        Files.writeString(
+                Files.createDirectories(work.resolve("target/archives"))
+                        .resolve("kubectl-shardwright-darwin-arm64.tar.gz"),
+                "archive");
         runner.script(
                 "dev/maven",
                 "echo libraries >target/release/shardwright.cdx.json; echo jar >target/shardwright-7.8.9-runner.jar");
@@ -98,13 +96,23 @@ class ReleaseTest {
                         "install.yaml",
                         "kubectl-shardwright-darwin-arm64.tar.gz",
                         "kubectl-shardwright-linux-amd64.tar.gz",
-                        "kubectl-shardwright-windows-amd64.tar.gz",
                         "shardwright-7.8.9.tgz",
                         "shardwright-krew.yaml",
                         "shardwright-schemas.tar.gz",
                         "shardwright-site.tar.gz",
                         "shardwright.cdx.json",
                         "shardwright.jar");
+    }
+
+    @Test
+    void packsNoPluginForWindows() throws IOException, InterruptedException {
+        runner.program("uname", "echo MINGW64_NT-10.0");
+        Files.writeString(work.resolve("any.jar"), "jar");
+
+        ScriptRunner.Result result = runner.run("deploy/plugin/build", "any.jar");
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.output()).contains("WSL");
     }
 
     @Test
