@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The audit log of the API server: one line for each request that it has answered. */
@@ -68,6 +70,26 @@ public final class AuditLog {
                 .map(event -> event.path("verb").asText() + " "
                         + event.path("requestURI").asText())
                 .toList();
+    }
+
+    /**
+     * The users of the requests since the mark that are for this namespace, or whose user has it in its name. An
+     * impersonation is written as "user as other".
+     */
+    public Set<String> usersSince(long mark, String namespace) {
+        catchUp(size());
+        return linesSince(mark).stream()
+                .filter(Pattern.compile(Pattern.quote(namespace) + "\\b").asPredicate())
+                .filter(line -> line.startsWith("{\"kind\""))
+                .map(AuditLog::event)
+                .map(event -> event.at("/user/username").asText()
+                        + (event.has("impersonatedUser")
+                                ? " as "
+                                        + event.at("/impersonatedUser/username").asText()
+                                : ""))
+                // The API server reads a service account itself, to check its token.
+                .filter(user -> !user.equals("system:apiserver"))
+                .collect(Collectors.toSet());
     }
 
     private Stream<JsonNode> events(long mark, String userAgent) {

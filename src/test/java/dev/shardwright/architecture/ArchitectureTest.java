@@ -314,6 +314,9 @@ class ArchitectureTest {
     static final ArchRule onlyTheClientSendsRequestsToElasticsearch = noClasses()
             .that()
             .resideOutsideOfPackage("dev.shardwright.base.elasticsearch..")
+            .and()
+            // It talks only to the unix socket of kubectl.
+            .doNotHaveSimpleName("KubectlProxy")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("co.elastic..", "org.apache.hc..impl..");

@@ -107,9 +107,9 @@ class ReleaseTest {
     @Test
     void packsNoPluginForWindows() throws IOException, InterruptedException {
         runner.program("uname", "echo MINGW64_NT-10.0");
-        Files.writeString(work.resolve("any.jar"), "jar");
+        Path jar = Files.writeString(work.resolve("any.jar"), "jar");
 
-        ScriptRunner.Result result = runner.run("deploy/plugin/build", "any.jar");
+        ScriptRunner.Result result = runner.run("/bin/bash", work + "/deploy/plugin/build", jar.toString());
 
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.output()).contains("WSL");

@@ -125,7 +125,7 @@ enum CommandName {
             case PREVIEW -> new PreviewCommand(computer);
             case PLAN -> PlanCommand.spec(computer.terminal());
             case CONVERT -> new ConvertCommand(computer.terminal());
-            case TAKEOVER -> new TakeoverCommand(computer.terminal());
+            case TAKEOVER -> new TakeoverCommand(computer);
         };
     }
 }

@@ -6,6 +6,7 @@ import dev.shardwright.base.capacity.InvalidInputException;
 import dev.shardwright.cli.kubeconfig.Kubeconfig;
 import dev.shardwright.cli.kubectl.ConnectionOptions;
 import dev.shardwright.cli.manifests.ManifestFiles;
+import dev.shardwright.cli.takeover.ExitCode;
 import dev.shardwright.cli.takeover.TakeoverRequest;
 import dev.shardwright.cli.takeover.TakeoverRequest.Goal;
 import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
@@ -14,7 +15,10 @@ import dev.shardwright.cli.takeover.objects.CommandLines;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.PemBlocks;
 import dev.shardwright.cli.takeover.preflight.Choices;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.HelpOption;
+import dev.shardwright.cli.terminal.Printable;
 import dev.shardwright.cli.terminal.Terminal;
 import dev.shardwright.cli.terminal.TextFile;
 import java.nio.file.Path;
@@ -38,7 +42,7 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:finished",
-            "1:there are obstacles, and nothing was changed",
+            "1:there are obstacles or the login has failed, and nothing was changed",
             "2:the command line is not valid",
             "3:stopped on the way: run it again"
         })
@@ -111,10 +115,12 @@ final class TakeoverCommand implements Callable<Integer> {
     @Mixin
     HelpOption help;
 
+    private final Computer computer;
     private final Terminal terminal;
 
-    TakeoverCommand(Terminal terminal) {
-        this.terminal = terminal;
+    TakeoverCommand(Computer computer) {
+        this.computer = computer;
+        this.terminal = computer.terminal();
     }
 
     @Override
@@ -154,7 +160,7 @@ final class TakeoverCommand implements Callable<Integer> {
         Goal goal = finish ? Goal.FINISH : rollback ? Goal.ROLLBACK : Goal.MOVE;
         Mode mode = printResource ? Mode.PRINT_RESOURCE : dryRun ? Mode.DRY_RUN : Mode.RUN;
         try {
-            return new UserCluster(Kubeconfig.of(kubeconfig), Optional.ofNullable(kubeconfig.namespace))
+            return new UserCluster(new Kubeconfig(computer, kubeconfig), Optional.ofNullable(kubeconfig.namespace))
                     .run(
                             new TakeoverRequest(
                                     Optional.ofNullable(source),
@@ -169,6 +175,9 @@ final class TakeoverCommand implements Callable<Integer> {
                     .number();
         } catch (Kubeconfig.InvalidException e) {
             throw new InvalidInputException(e.getMessage());
+        } catch (CommandFailure e) {
+            computer.warn("takeover: " + Printable.oneLine(e.getMessage()));
+            return ExitCode.REFUSED.number();
         }
     }
 

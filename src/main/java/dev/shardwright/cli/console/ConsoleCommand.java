@@ -3,7 +3,7 @@ package dev.shardwright.cli.console;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.cli.kubectl.ConnectionOptions;
 import dev.shardwright.cli.kubectl.KubectlCommand;
-import dev.shardwright.cli.kubectl.KubectlServer;
+import dev.shardwright.cli.kubectl.KubectlProxy;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
@@ -51,20 +51,12 @@ public final class ConsoleCommand extends KubectlCommand {
         }
         UserKubectl pinned = pinned();
         try (PrivateFolder folder = new PrivateFolder(computer);
-                ConsoleServer server = serve(folder.file("api"), pinned);
-                KubectlServer proxy = pinned.serve(
-                        "Starting to serve on ",
-                        computer::warn,
-                        "proxy",
-                        "--unix-socket=" + folder.file("api"),
-                        "--reject-methods=^(POST|PUT|PATCH|DELETE)$")) {
+                KubectlProxy proxy = KubectlProxy.start(pinned, "--reject-methods=^(POST|PUT|PATCH|DELETE)$");
+                ConsoleServer server = serve(proxy, pinned)) {
             String link = server.link()
                     + scope().map(namespace -> "?namespace=" + UrlText.of(namespace))
                             .orElse("")
                     + route;
-            if (proxy.awaitStart().isEmpty()) {
-                throw new CommandFailure("kubectl cannot reach Kubernetes for the page");
-            }
             computer.print(
                     "The console is open until you press Ctrl-C. Everybody on this computer who has this link can read it:\n\n  "
                             + link + "\n");
@@ -112,9 +104,9 @@ public final class ConsoleCommand extends KubectlCommand {
         return UserKubectl.of(computer, pinned);
     }
 
-    private ConsoleServer serve(Path socket, UserKubectl pinned) {
+    private ConsoleServer serve(KubectlProxy proxy, UserKubectl pinned) {
         try {
-            return new ConsoleServer(port, new ConsoleData(new ProxySocket(socket), pinned), pinned.options());
+            return new ConsoleServer(port, new ConsoleData(new ProxySocket(proxy), pinned), pinned.options());
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(
                     "the page cannot be served: " + e.getMessage()
@@ -128,12 +120,9 @@ public final class ConsoleCommand extends KubectlCommand {
      * it gets a private file that leads to the link.
      */
     private void browse(String link, PrivateFolder folder) {
-        String system = System.getProperty("os.name");
         boolean hasDesktop = Stream.of("DISPLAY", "WAYLAND_DISPLAY")
                 .anyMatch(name -> !computer.environment().getOrDefault(name, "").isEmpty());
-        String opener = system.startsWith("Mac")
-                ? "open"
-                : system.startsWith("Windows") ? "explorer" : hasDesktop ? "xdg-open" : "";
+        String opener = System.getProperty("os.name").startsWith("Mac") ? "open" : hasDesktop ? "xdg-open" : "";
         if (opener.isEmpty()) {
             return;
         }

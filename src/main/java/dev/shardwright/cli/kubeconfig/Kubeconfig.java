@@ -1,69 +1,99 @@
 package dev.shardwright.cli.kubeconfig;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cli.kubectl.ConnectionOptions;
+import dev.shardwright.cli.kubectl.KubectlCall;
+import dev.shardwright.cli.kubectl.KubectlJson;
+import dev.shardwright.cli.kubectl.UserKubectl;
+import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.Serial;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The Kubernetes cluster that a command uses with the user's rights, as the options --kubeconfig, --context and --as name it. */
-public record Kubeconfig(Optional<Path> file, Optional<String> context, Optional<String> user) {
-    public static Kubeconfig of(ConnectionOptions given) {
-        return new Kubeconfig(
-                Optional.ofNullable(given.file), Optional.ofNullable(given.context), Optional.ofNullable(given.user));
-    }
+public record Kubeconfig(Computer computer, ConnectionOptions given) {
     /**
-     * Returns a client that the caller must close. It sends nothing yet.
+     * Connects through kubectl. Without kubectl, or in a pod without a kubeconfig, the library connects itself.
      *
      * @param command its name, which the API server shows in audit logs and as the manager of changed fields
+     * @throws InvalidException if the kubeconfig names no cluster
+     * @throws CommandFailure if the login fails, or needs a kubectl that is missing
      */
-    public KubernetesClient connect(String command, KubernetesSerialization serialization) {
+    public KubernetesAccess connect(String command, KubernetesSerialization serialization) {
+        if (given.file != null && !Files.isReadable(computer.folder().resolve(given.file))) {
+            throw new InvalidException("--kubeconfig: " + given.file + " cannot be read");
+        }
+        boolean hasKubectl = computer.find("kubectl").isPresent();
+        List<JsonNode> files =
+                hasKubectl ? List.of(view()) : PlainKubeconfig.files(computer, Optional.ofNullable(given.file));
+        Optional<KubeconfigContext> context = KubeconfigContext.in(files, Optional.ofNullable(given.context));
+        KubernetesClientBuilder builder = new KubernetesClientBuilder().withKubernetesSerialization(serialization);
+        if (context.isEmpty()) {
+            if (given.file != null || !computer.environment().containsKey("KUBERNETES_SERVICE_HOST")) {
+                throw new InvalidException("no kubeconfig has a current context: use --kubeconfig or --context");
+            }
+            Config ofPod = Config.autoConfigure(null);
+            return direct(builder, named(ofPod, command), Objects.requireNonNullElse(ofPod.getNamespace(), "default"));
+        }
+        KubeconfigContext chosen = context.get();
+        if (!hasKubectl) {
+            return direct(builder, named(PlainKubeconfig.settings(chosen), command), chosen.namespace());
+        }
+        UserKubectl kubectl = pinnedTo(chosen.name());
+        Config config = Config.empty();
+        // Only messages use the address. kubectl adds its path.
+        config.setMasterUrl(chosen.server().replaceFirst("^(?:\\w+://)?([^/]*).*", "https://$1/"));
+        KubernetesClient client = builder.withConfig(named(config, command))
+                .withHttpClientFactory(new KubectlTransport(kubectl))
+                .build();
+        return new KubernetesAccess(client, chosen.namespace(), PodPort.through(kubectl));
+    }
+
+    /** The merged kubeconfig, without its secrets. */
+    private JsonNode view() {
+        // Without --context, because kubectl would report a wrong one as a fault of the file.
+        KubectlCall.Ending view =
+                pinnedTo(null).start("config", "view", "-o", "json").ending();
+        if (!view.succeeded()) {
+            throw new InvalidException(
+                    "the kubeconfig cannot be read: " + view.errors().strip());
+        }
+        return KubectlJson.tree(view.text());
+    }
+
+    /** A kubectl that starts later must reach the same cluster, also after a change of the current context. */
+    private UserKubectl pinnedTo(String context) {
+        ConnectionOptions pinned = new ConnectionOptions();
+        pinned.file = given.file;
+        pinned.user = given.user;
+        pinned.context = context;
+        return UserKubectl.of(computer, pinned);
+    }
+
+    private KubernetesAccess direct(KubernetesClientBuilder builder, Config config, String namespace) {
         // Netty's use of Unsafe makes newer versions of Java print a warning.
         System.setProperty("io.netty.noUnsafe", "true");
-        Config config = read();
-        Optional<String> used = Optional.ofNullable(config.getCurrentContext()).map(current -> current.getName());
-        // The library would use another context or cluster if the given one does not exist.
-        if (context.isPresent() && !context.equals(used)) {
-            throw new InvalidException("--context: the kubeconfig has no context " + context.get());
+        if (given.user != null) {
+            config.setImpersonateUsername(given.user);
         }
-        if (used.isEmpty() && (file.isPresent() || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
-            throw new InvalidException("no kubeconfig has a current context: use --kubeconfig or --context");
-        }
-        user.ifPresent(config::setImpersonateUsername);
+        return KubernetesAccess.of(builder.withConfig(config).build(), namespace);
+    }
+
+    private static Config named(Config config, String command) {
         config.setRequestRetryBackoffLimit(2);
         config.setUserAgent("shardwright-" + command);
-        return new KubernetesClientBuilder()
-                .withConfig(config)
-                .withKubernetesSerialization(serialization)
-                .build();
-    }
-
-    private Config read() {
-        if (file.isPresent() && !Files.isReadable(file.get())) {
-            throw new InvalidException("--kubeconfig: " + file.get() + " cannot be read");
-        }
-        try {
-            return file.isPresent()
-                    ? Config.fromKubeconfig(context.orElse(null), file.get().toFile())
-                    : Config.autoConfigure(context.orElse(null));
-        } catch (RuntimeException e) {
-            throw new InvalidException("the kubeconfig "
-                    + file.map(path -> path + " ").orElse("") + "cannot be read: check it with kubectl config view");
-        }
-    }
-
-    /** Returns the namespace that kubectl would use without -n. */
-    public static String defaultNamespace(KubernetesClient client) {
-        return Objects.requireNonNullElse(client.getNamespace(), "default");
+        return config;
     }
 
     /** The kubeconfig names no cluster to use. */
-    public static final class InvalidException extends RuntimeException {
+    public static final class InvalidException extends CommandFailure {
         @Serial
         private static final long serialVersionUID = 1;
 

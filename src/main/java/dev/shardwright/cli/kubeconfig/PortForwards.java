@@ -5,10 +5,6 @@ import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.target.Trust;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.LocalPortForward;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +18,14 @@ import java.util.function.Function;
  * @param <C> the client for Elasticsearch
  */
 public final class PortForwards<C> implements AutoCloseable {
-    private record Open<C>(String uid, PodLogin login, LocalPortForward forward, C client) {}
+    private record Open<C>(String uid, PodLogin login, PodPort forward, C client) {}
 
-    private final KubernetesClient kubernetes;
+    private final KubernetesAccess kubernetes;
     private final Function<Target, C> newClient;
     private final Consumer<C> closeClient;
     private final Map<String, Open<C>> open = new HashMap<>();
 
-    public PortForwards(KubernetesClient kubernetes, Function<Target, C> newClient, Consumer<C> closeClient) {
+    public PortForwards(KubernetesAccess kubernetes, Function<Target, C> newClient, Consumer<C> closeClient) {
         this.kubernetes = kubernetes;
         this.newClient = newClient;
         this.closeClient = closeClient;
@@ -38,26 +34,23 @@ public final class PortForwards<C> implements AutoCloseable {
     /**
      * Returns a client for the pod. It is the same one for as long as the pod, the login and the port-forward last.
      *
-     * @throws KubernetesClientException if the port-forward cannot be opened
+     * @throws PodPort.UnreachableException if the port-forward cannot be opened
      */
     public C to(Pod pod, PodLogin login) {
         ObjectMeta metadata = pod.getMetadata();
         String key = metadata.getNamespace() + "/" + metadata.getName();
         Open<C> known = open.get(key);
         if (known != null) {
-            if (known.uid().equals(metadata.getUid()) && known.login().equals(login) && works(known.forward())) {
+            if (known.uid().equals(metadata.getUid())
+                    && known.login().equals(login)
+                    && known.forward().works().getAsBoolean()) {
                 return known.client();
             }
             close(open.remove(key));
         }
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        LocalPortForward forward = kubernetes
-                .pods()
-                .inNamespace(metadata.getNamespace())
-                .withName(metadata.getName())
-                .portForward(login.port(), loopback, 0);
+        PodPort forward = kubernetes.ports().open(metadata, login.port());
         C client = newClient.apply(new Target(
-                List.of(new Endpoint(login.hostName(), loopback.getHostAddress(), forward.getLocalPort())),
+                List.of(new Endpoint(login.hostName(), forward.address(), forward.port())),
                 login.trust().isPresent(),
                 login.authentication(),
                 login.trust().isPresent() ? login.trust().get() : new Trust.Public(),
@@ -71,10 +64,6 @@ public final class PortForwards<C> implements AutoCloseable {
         return message.replaceAll("https?://\\S+ [(][^)]*[)]", "the node");
     }
 
-    private static boolean works(LocalPortForward forward) {
-        return forward.isAlive() && !forward.errorOccurred();
-    }
-
     @Override
     public void close() {
         open.values().forEach(this::close);
@@ -83,10 +72,6 @@ public final class PortForwards<C> implements AutoCloseable {
 
     private void close(Open<C> connection) {
         closeClient.accept(connection.client());
-        try {
-            connection.forward().close();
-        } catch (IOException e) {
-            // The pod is gone, and the port ends with the process.
-        }
+        connection.forward().end().run();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * How a command reaches Kubernetes with the user's kubeconfig, and Elasticsearch through port-forwards.
+ * How the client in Java reaches Kubernetes as kubectl would, and Elasticsearch through port-forwards.
  *
  * <p>Begin at {@link Kubeconfig}.
  */

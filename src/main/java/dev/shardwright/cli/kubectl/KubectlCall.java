@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
+import dev.shardwright.cli.terminal.Computer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +21,39 @@ import java.util.function.Predicate;
 /** A run of kubectl that has begun. Several can run at the same time. */
 public final class KubectlCall {
     private final Process process;
-    private final CompletableFuture<byte[]> errors;
-    private final Consumer<String> warnings;
+    private final Computer computer;
+    private final LoginPrompts prompts;
+    private final CompletableFuture<String> errors;
 
-    KubectlCall(Process process, Consumer<String> warnings) {
+    KubectlCall(Process process, Computer computer) {
         this.process = process;
-        this.warnings = warnings;
-        errors = CompletableFuture.supplyAsync(() -> all(process.getErrorStream()), KubectlCall::inBackground);
+        this.computer = computer;
+        prompts = new LoginPrompts(computer);
+        StringBuilder text = new StringBuilder();
+        errors = passOn(process.getErrorStream(), part -> {
+                    text.append(part);
+                    prompts.add(part);
+                })
+                .thenApply(none -> {
+                    prompts.end();
+                    return text.toString();
+                });
+    }
+
+    /** Passes text on as it comes, and not in lines, because a question has no line end. */
+    static CompletableFuture<Void> passOn(InputStream stream, Consumer<String> parts) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    char[] part = new char[8192];
+                    try (Reader reader = new InputStreamReader(stream, UTF_8)) {
+                        for (int length = reader.read(part); length >= 0; length = reader.read(part)) {
+                            parts.accept(new String(part, 0, length));
+                        }
+                    } catch (IOException e) {
+                        // The stream is closed when kubectl is ended.
+                    }
+                },
+                KubectlCall::inBackground);
     }
 
     /** Runs work on a thread that does not keep the process alive. */
@@ -44,7 +72,7 @@ public final class KubectlCall {
     public Ending ending() {
         byte[] output = all(process.getInputStream());
         try {
-            return new Ending(process.waitFor() == 0, output, new String(errors.join(), UTF_8));
+            return new Ending(process.waitFor() == 0, output, errors.join());
         } catch (InterruptedException e) {
             process.destroy();
             throw CommandFailure.interrupted();
@@ -57,8 +85,9 @@ public final class KubectlCall {
         if (!ending.succeeded()) {
             throw new KubectlFailure(ending.errors());
         }
-        if (!ending.errors().isBlank()) {
-            warnings.accept(ending.errors().strip());
+        String warnings = prompts.end().strip();
+        if (!warnings.isEmpty()) {
+            computer.warn(warnings);
         }
         return ending.text();
     }

@@ -12,6 +12,10 @@ public final class KubectlFailure extends CommandFailure {
         super(errors.strip());
     }
 
+    boolean isOfLogin() {
+        return getMessage().contains("getting credentials") || getMessage().contains("You must be logged in");
+    }
+
     public boolean isForbidden() {
         return getMessage().contains("(Forbidden)");
     }

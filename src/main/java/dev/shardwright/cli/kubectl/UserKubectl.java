@@ -44,7 +44,7 @@ public record UserKubectl(
 
     public KubectlCall start(String... arguments) {
         return computer.hasKeyboard()
-                ? new KubectlCall(launch(withKeyboard(builder(arguments))), computer::warn)
+                ? new KubectlCall(launch(withKeyboard(builder(arguments))), computer)
                 : withInput("", arguments);
     }
 
@@ -65,7 +65,7 @@ public record UserKubectl(
 
     public KubectlCall withInput(String input, String... arguments) {
         Process process = launch(builder(arguments));
-        KubectlCall call = new KubectlCall(process, computer::warn);
+        KubectlCall call = new KubectlCall(process, computer);
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
         } catch (IOException e) {
@@ -76,7 +76,21 @@ public record UserKubectl(
 
     /** Starts a kubectl that serves until it is closed. For the parameters, see {@link KubectlServer}. */
     public KubectlServer serve(String ready, Consumer<String> otherLines, String... arguments) {
-        return new KubectlServer(launch(withKeyboard(builder(arguments)).redirectErrorStream(true)), ready, otherLines);
+        Process process = launch(withKeyboard(builder(arguments)).redirectErrorStream(true));
+        return new KubectlServer(process, ready, new LoginPrompts(computer), otherLines, none -> {});
+    }
+
+    /**
+     * Starts a kubectl that serves, and can run a login at any time. So its standard error goes to the terminal at once.
+     *
+     * @param hidden the lines that are left out
+     */
+    KubectlServer serveAloud(String ready, Pattern hidden, String... arguments) {
+        Process process = launch(withKeyboard(builder(arguments)));
+        return new KubectlServer(process, ready, new LoginPrompts(computer), computer::warn, part -> {
+            computer.terminal().err().print(hidden.matcher(part).replaceAll(""));
+            computer.terminal().err().flush();
+        });
     }
 
     private ProcessBuilder builder(String... arguments) {
@@ -108,6 +122,17 @@ public record UserKubectl(
                 .lines()
                 .map(ResourceName::withoutType)
                 .toList();
+    }
+
+    /** Shows what the login prints, and throws a {@link KubectlFailure} only if it fails. */
+    public void requireLogin() {
+        try {
+            start("get", "--raw=/version").text();
+        } catch (KubectlFailure e) {
+            if (e.isOfLogin()) {
+                throw e;
+            }
+        }
     }
 
     public boolean may(String verb, String what) {

@@ -63,6 +63,8 @@ public final class ReportCommand extends KubectlCommand {
         if (!operands.isEmpty()) {
             selector += "," + kubectl.read(target()).id().selector();
         }
+        // The report notes each other error, and goes on.
+        kubectl.requireLogin();
         String file = name + ".tar.gz";
         try (PrivateFolder folder = new PrivateFolder(computer)) {
             // A temporary file is only for its owner, and an interrupted run leaves no half archive.

@@ -66,16 +66,8 @@ public record Computer(
      * pull request.
      */
     public Optional<String> find(String name) {
-        boolean isWindows = File.separatorChar == '\\';
-        String path = environment.entrySet().stream()
-                .filter(variable -> isWindows
-                        ? variable.getKey().equalsIgnoreCase("PATH")
-                        : variable.getKey().equals("PATH"))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse("");
-        for (String place : path.split(File.pathSeparator, -1)) {
-            File file = new File(place, isWindows ? name + ".exe" : name);
+        for (String place : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            File file = new File(place, name);
             if (!place.isEmpty() && file.isAbsolute() && file.isFile() && file.canExecute()) {
                 return Optional.of(file.getPath());
             }
@@ -83,7 +75,7 @@ public record Computer(
         return Optional.empty();
     }
 
-    /** Prints a line, with the same line end on each system. */
+    /** Prints a line of the result. */
     public void print(String line) {
         terminal.out().print(line + "\n");
     }

@@ -13,7 +13,7 @@ public final class PrivateFolder implements AutoCloseable {
     public PrivateFolder(Computer computer) {
         String parent = computer.environment().getOrDefault("TMPDIR", "");
         try {
-            // The JDK gives it the mode 700. On Windows, the temporary folder belongs to the user.
+            // The JDK gives it the mode 700.
             path = Files.createTempDirectory(
                     computer.folder().resolve(parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent),
                     "shardwright.");

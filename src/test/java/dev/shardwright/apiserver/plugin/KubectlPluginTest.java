@@ -522,8 +522,9 @@ class KubectlPluginTest {
         useKubectl("""
                 #!/bin/bash
                 [[ $* == *" proxy "* ]] || PATH=${PATH#*:} exec kubectl "$@"
-                echo "Starting to serve on a socket"
+                PATH=${PATH#*:} kubectl "$@" &
                 cat browser >opened
+                kill $!
                 """);
         assertThat(Kubectl.run(new ProcessBuilder(
                                 "mkfifo", folder.resolve("browser").toString()))

@@ -32,6 +32,21 @@ class WaitsTest {
     }
 
     @Test
+    @DisplayName("if a port-forward fails, another pod is asked")
+    void oneUnreachablePod() {
+        world.unreachable = NEW_POD::equals;
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
+    }
+
+    @Test
+    @DisplayName("if each port-forward fails, it shows the cause and changes nothing")
+    void noReachablePod() {
+        world.unreachable = pod -> true;
+        assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.REFUSED);
+        assertThat(world.output()).contains("no port-forward: the kubelet does not answer");
+    }
+
+    @Test
     @DisplayName("a pod that does not start shows its last warning")
     void volumeIsNotMounted() {
         holdNewPod("phase: Pending");

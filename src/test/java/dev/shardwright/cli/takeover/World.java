@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
+import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.takeover.TakeoverRequest.Goal;
 import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,6 +45,10 @@ final class World implements Time {
     final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     final Map<String, String> passwords = new HashMap<>();
+
+    /** The pods to which no port can be forwarded. */
+    Predicate<String> unreachable = pod -> false;
+
     Choices choices;
     Optional<String> source = Optional.empty();
     CommandLines commands = new CommandLines(List.of("java", "-jar", "shardwright.jar"), List.of(), List.of());
@@ -205,6 +211,9 @@ final class World implements Time {
 
     /** A pod that has an entry in {@link #passwords} refuses each other one. */
     private TakeoverApi connect(Pod pod, PodLogin login) {
+        if (unreachable.test(Metadata.name(pod))) {
+            throw new PodPort.UnreachableException("the kubelet does not answer");
+        }
         String own = passwords.get(Metadata.name(pod));
         if (own == null || login.authentication().equals(PodLogin.elastic(Optional.of(own)))) {
             return nodes;

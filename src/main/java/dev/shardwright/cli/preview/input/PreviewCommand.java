@@ -180,7 +180,7 @@ public final class PreviewCommand implements Callable<Integer> {
 
     private List<ResourceReport> withCluster(PreviewInput input) {
         try (LiveCluster cluster =
-                LiveCluster.connect(Kubeconfig.of(kubeconfig), Optional.ofNullable(kubeconfig.namespace))) {
+                LiveCluster.connect(new Kubeconfig(computer, kubeconfig), Optional.ofNullable(kubeconfig.namespace))) {
             return reports(input, input.manifests(cluster.defaultNamespace()), cluster);
         }
     }

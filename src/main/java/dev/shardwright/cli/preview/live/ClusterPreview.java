@@ -5,6 +5,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.ResourceReport.Change;
 import dev.shardwright.cli.preview.ResourceReportBuilder;
@@ -19,7 +20,6 @@ import dev.shardwright.cluster.resources.revision.SecureSettingsChange;
 import dev.shardwright.cluster.security.Credentials;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class ClusterPreview {
     }
 
     /** Adds the changes of the nodes to the findings, and returns the plan for the changed spec. */
-    Forecast run(KubernetesClient client, Supplier<List<SnapshotSchedule>> schedules) {
+    Forecast run(KubernetesAccess kubernetes, Supplier<List<SnapshotSchedule>> schedules) {
         Observation found = new ReadState(Map.of(), zones, ElasticsearchReading.NONE).observe(after);
         Optional<ClusterSecrets> oldSecrets;
         ClusterSecrets secrets;
@@ -75,7 +75,7 @@ final class ClusterPreview {
         Optional<Forecast> current = oldSecrets.map(old -> plan(before.orElseThrow(), old, ElasticsearchReading.NONE));
         Forecast changed = plan(after, secrets, ElasticsearchReading.NONE);
         if (changed.needsElasticsearch()) {
-            changed = plan(after, secrets, poll(changed, oldSecrets.orElse(secrets), client));
+            changed = plan(after, secrets, poll(changed, oldSecrets.orElse(secrets), kubernetes));
         }
         ClusterChanges.describe(
                 current,
@@ -108,7 +108,7 @@ final class ClusterPreview {
         return Forecast.of(spec.draft(found), found, secrets.keystore(), Instant.now());
     }
 
-    private ElasticsearchReading poll(Forecast forecast, ClusterSecrets secrets, KubernetesClient client) {
+    private ElasticsearchReading poll(Forecast forecast, ClusterSecrets secrets, KubernetesAccess kubernetes) {
         List<Pod> pods = RunningNode.toAsk(forecast.seen().pods());
         if (pods.isEmpty()) {
             return ElasticsearchReading.withoutNodes();
@@ -121,7 +121,7 @@ final class ClusterPreview {
         return ElasticsearchReading.forwarded(
                 running.getMetadata(),
                 pods,
-                client,
+                kubernetes,
                 nodes -> ElasticsearchReading.read(forecast, credentials.target(running, nodes)),
                 ElasticsearchReading::failed);
     }

@@ -12,6 +12,7 @@ import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.data.HttpData;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Loss;
 import dev.shardwright.cli.preview.ResourceReport;
 import dev.shardwright.cluster.observation.Observation;
@@ -20,7 +21,6 @@ import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.lifecycle.LifecyclePreview;
 import dev.shardwright.snapshot.schedule.plan.RetentionPreview;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 
 /** Names the snapshots and indices that a changed resource deletes now, by the plans of the operator. */
 record DueDeletions(
-        LiveNamespace namespace, KubernetesClient client, Function<ClusterRef, Optional<ClusterSpec>> clusters) {
+        LiveNamespace namespace, KubernetesAccess kubernetes, Function<ClusterRef, Optional<ClusterSpec>> clusters) {
     ResourceReport addTo(ResourceReport report, DryRun run) {
         try {
             if (run.is(SnapshotSchedule.class)) {
@@ -76,7 +76,7 @@ record DueDeletions(
         return ElasticsearchReading.forwarded(
                 cluster.getMetadata(),
                 pods,
-                client,
+                kubernetes,
                 nodes -> named(report, Loss.Of.indices, expired(spec, access.target(cluster, nodes))),
                 why -> unnamed(report, why));
     }

@@ -9,8 +9,9 @@ import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFactsReader;
-import dev.shardwright.base.kubernetes.errors.Rejection;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.kubeconfig.PodLogin;
+import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.kubeconfig.PortForwards;
 import dev.shardwright.cli.preview.explain.Forecast;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -20,8 +21,6 @@ import dev.shardwright.cluster.observation.polls.ClusterReadings;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -35,6 +34,9 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
 
     /** A poll has no shards if the cluster state has changed between its requests. */
     private static final int ATTEMPTS = 3;
+
+    /** Each node gives the same answers, and each port-forward is a process with its own login. */
+    private static final int MOST_PODS = 3;
 
     /** The preview cannot ask the nodes. The operator probably can. */
     static ElasticsearchReading failed(String why) {
@@ -53,24 +55,28 @@ public record ElasticsearchReading(ElasticsearchFacts facts, Optional<UpgradeRea
     static <T> T forwarded(
             ObjectMeta cluster,
             List<Pod> pods,
-            KubernetesClient client,
+            KubernetesAccess kubernetes,
             Function<List<Endpoint>, T> ask,
             Function<String, T> failed) {
-        try (PortForwards<Target> forwards = new PortForwards<>(client, address -> address, address -> {})) {
+        try (PortForwards<Target> forwards = new PortForwards<>(kubernetes, address -> address, address -> {})) {
             String first = pods.getFirst().getMetadata().getName();
-            new ApiServer(client).requirePortForward(cluster.getNamespace(), first);
+            new ApiServer(kubernetes.client()).requirePortForward(cluster.getNamespace(), first);
             List<Endpoint> nodes = new ArrayList<>();
-            for (Pod pod : pods) {
-                RunningNode.endpointOf(cluster.getName(), pod)
-                        .map(node ->
-                                new PodLogin(node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
-                        .ifPresent(login -> nodes.addAll(forwards.to(pod, login).endpoints()));
+            Optional<String> problem = Optional.empty();
+            for (Pod pod : pods.stream().limit(MOST_PODS).toList()) {
+                try {
+                    RunningNode.endpointOf(cluster.getName(), pod)
+                            .map(node -> new PodLogin(
+                                    node.hostName(), node.port(), new Authentication.None(), Optional.empty()))
+                            .ifPresent(login ->
+                                    nodes.addAll(forwards.to(pod, login).endpoints()));
+                } catch (PodPort.UnreachableException e) {
+                    problem = Optional.of(pod.getMetadata().getName() + ": " + e.getMessage());
+                }
             }
-            return ask.apply(nodes);
+            return nodes.isEmpty() && problem.isPresent() ? failed.apply(problem.get()) : ask.apply(nodes);
         } catch (ApiServer.DeniedException e) {
             return failed.apply(e.getMessage());
-        } catch (KubernetesClientException e) {
-            return failed.apply("no port-forward to the nodes: " + Rejection.message(e));
         }
     }
 

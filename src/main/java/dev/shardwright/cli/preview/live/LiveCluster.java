@@ -2,11 +2,13 @@ package dev.shardwright.cli.preview.live;
 
 import dev.shardwright.base.kubernetes.json.ClientJson;
 import dev.shardwright.cli.kubeconfig.Kubeconfig;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Baseline;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.PreviewFailedException;
 import dev.shardwright.cli.preview.ResourceReport;
 import dev.shardwright.cli.preview.schema.Kinds;
+import dev.shardwright.cli.terminal.CommandFailure;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,27 +19,31 @@ import java.util.stream.Collectors;
 
 /** The Kubernetes cluster of the user's kubeconfig. */
 public final class LiveCluster implements Baseline, AutoCloseable {
-    private final KubernetesClient client;
+    private final KubernetesAccess access;
     private final ApiServer api;
     private final String namespace;
 
     /** Creates a baseline that owns the client: closing it closes the client. */
     public LiveCluster(KubernetesClient client, String namespace) {
-        this.client = client;
-        this.api = new ApiServer(client);
+        this(KubernetesAccess.of(client, namespace), namespace);
+    }
+
+    private LiveCluster(KubernetesAccess access, String namespace) {
+        this.access = access;
+        this.api = new ApiServer(access.client());
         this.namespace = namespace;
     }
 
     /**
      * Creates a client for the cluster of a kubeconfig. Without a namespace, it takes that of the context.
      *
-     * @throws PreviewFailedException if the kubeconfig names no cluster to use
+     * @throws PreviewFailedException if the kubeconfig names no cluster to use, or the login fails
      */
     public static LiveCluster connect(Kubeconfig kubeconfig, Optional<String> namespace) {
         try {
-            KubernetesClient client = kubeconfig.connect("preview", ClientJson.serialization());
-            return new LiveCluster(client, namespace.orElseGet(() -> Kubeconfig.defaultNamespace(client)));
-        } catch (Kubeconfig.InvalidException e) {
+            KubernetesAccess access = kubeconfig.connect("preview", ClientJson.serialization());
+            return new LiveCluster(access, namespace.orElse(access.namespace()));
+        } catch (CommandFailure e) {
             throw new PreviewFailedException(e.getMessage());
         }
     }
@@ -60,7 +66,7 @@ public final class LiveCluster implements Baseline, AutoCloseable {
                     .anyMatch(manifest -> manifest.id().kind().equals("Namespace")
                             && manifest.id().name().equals(name));
             reports.addAll(
-                    new NamespacePreview(new LiveNamespace(name, own, isNew, api), installation, client).reports());
+                    new NamespacePreview(new LiveNamespace(name, own, isNew, api), installation, access).reports());
         });
         return reports;
     }
@@ -78,6 +84,6 @@ public final class LiveCluster implements Baseline, AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        access.close();
     }
 }

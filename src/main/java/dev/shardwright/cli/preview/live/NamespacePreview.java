@@ -16,6 +16,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.directory.ClusterResources;
 import dev.shardwright.base.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.base.kubernetes.errors.Unreadable;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.ResourceId;
@@ -32,7 +33,6 @@ import dev.shardwright.cluster.actions.ClaimCheck;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,14 +47,14 @@ import java.util.stream.Stream;
 final class NamespacePreview {
     private final LiveNamespace namespace;
     private final Installation installation;
-    private final KubernetesClient client;
+    private final KubernetesAccess kubernetes;
     private final ApiServer api;
     private Quotas quotas; // read when needed
 
-    NamespacePreview(LiveNamespace namespace, Installation installation, KubernetesClient client) {
+    NamespacePreview(LiveNamespace namespace, Installation installation, KubernetesAccess kubernetes) {
         this.namespace = namespace;
         this.installation = installation;
-        this.client = client;
+        this.kubernetes = kubernetes;
         this.api = namespace.files().api();
     }
 
@@ -117,7 +117,7 @@ final class NamespacePreview {
         }
         Function<ClusterRef, Optional<ClusterSpec>> running =
                 name -> clusterOf(name).flatMap(this::clusterBefore);
-        return new DueDeletions(namespace, client, running).addTo(judged(report, run), run);
+        return new DueDeletions(namespace, kubernetes, running).addTo(judged(report, run), run);
     }
 
     private ResourceReport judged(ResourceReport report, DryRun run) {
@@ -153,7 +153,7 @@ final class NamespacePreview {
                 return;
             }
             forecast = new ClusterPreview(clusterBefore(run), after, installation, findings)
-                    .run(client, () -> schedules(run));
+                    .run(kubernetes, () -> schedules(run));
         } catch (DeniedException e) {
             findings.change(Change.UNKNOWN);
             findings.addUnchecked("the nodes as they run, and what blocks their change: " + e.getMessage());
@@ -170,11 +170,13 @@ final class NamespacePreview {
     private void checkAdmission(Forecast forecast, ResourceReportBuilder findings) {
         AdmissionCheck admission = new AdmissionCheck(forecast, namespace.name(), api, findings);
         Map<String, PodSpec> pods = admission.tryPods(installation.registry());
-        admission.checkPlaces(pods, new ClientKubernetesApi(client));
+        admission.checkPlaces(pods, new ClientKubernetesApi(kubernetes.client()));
         admission.tryLargerVolumes();
         admission.checkStorageClasses();
         try {
-            new ClaimCheck(new ClientKubernetesApi(client), namespace.files().live())
+            new ClaimCheck(
+                            new ClientKubernetesApi(kubernetes.client()),
+                            namespace.files().live())
                     .check(forecast.cluster(), forecast.seen(), forecast.plan().pools())
                     .values()
                     .forEach(failure -> failure.reason()

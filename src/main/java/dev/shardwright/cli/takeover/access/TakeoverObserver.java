@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
+import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.kubeconfig.PortForwards;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
@@ -100,7 +101,12 @@ public record TakeoverObserver(Kubernetes kubernetes, PodConnections connections
         Optional<Pod> running = namespace.get(Kind.POD, pod).filter(Pods::isRunning);
         Reply<T> last = Reply.failure(FailureKind.NO_ENDPOINT, "The pod does not run.");
         for (PodLogin login : running.isPresent() ? logins : List.<PodLogin>of()) {
-            Reply<T> reply = question.apply(connections.to(running.get(), login));
+            Reply<T> reply;
+            try {
+                reply = question.apply(connections.to(running.get(), login));
+            } catch (PodPort.UnreachableException e) {
+                return Reply.failure(FailureKind.UNREACHABLE, e.getMessage());
+            }
             if (!(reply instanceof Reply.Failure<T> failure)) {
                 return reply;
             }
