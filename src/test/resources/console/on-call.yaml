@@ -180,6 +180,7 @@ status:
   recoveryPoint: {repository: red, outcome: StartsEmpty, action: "take a snapshot: kubectl shardwright backup red -n on-call"}
   findings: [{check: Nodes, reason: NodesFailing, subject: red-node-2, message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call"}]
   conditions:
+  - {type: Bootstrapped, status: "True", reason: Formed, lastTransitionTime: "2026-03-01T08:00:00Z", message: the cluster has formed}
   - {type: Ready, status: "False", reason: HealthRed, lastTransitionTime: "2026-03-12T09:30:00Z", message: "orders[0] has no copy, because red-node-2 is failing; 2 of 3 nodes are in the cluster"}
   - {type: Stalled, status: "True", reason: NodesFailing, lastTransitionTime: "2026-03-12T09:33:00Z", message: "red-node-2: Elasticsearch was stopped by a signal (exit code 137). Check the memory of the host: see kubectl describe pod red-node-2 -n on-call"}
   plan:

@@ -77,9 +77,10 @@ export function chart(runs, [start, end], chosen, attributes) {
             chosen && svg('line', {class: 'cursor', x1: `${x(chosen.time)}%`, x2: `${x(chosen.time)}%`, y1: counted.includes(chosen) ? y(chosen.documents) : TOP, y2: DRILLS + 12}),
             counted.filter(run => isSparse || !run.schedule).map(run => dot(run, 'dot', 3)),
             counted.includes(chosen) && dot(chosen, 'dot chosen', 5),
-            counted.filter(hasRoom).map(run => svg('text', {class: 'count', x: `${x(run.time)}%`, y: y(run.documents) - 9, 'text-anchor': 'middle'}, COMPACT.format(run.documents))),
-            // A snapshot that runs, or has no count, is no bar of height zero.
-            marks(snapshots.filter(run => !isCounted(run) && !hasProblem(run)), BASE - MARK),
+            counted.filter(hasRoom).map(run => svg('text', {class: 'count', x: `${x(run.time)}%`, y: y(run.documents) - 9, 'text-anchor': 'middle'},
+                COMPACT.format(run.documents), run.uncounted?.length > 0 && '+')),
+            // A snapshot that runs, has no count, or lacks the index, is no bar of height zero, and no success either.
+            marks(snapshots.filter(run => !isCounted(run) && !hasProblem(run)).map(run => (run.isStored ? {...run, tone: 'unknown'} : run)), BASE - MARK),
             marks(snapshots.filter(hasProblem), FAILURES),
             marks(runs.filter(run => run.isDrill), DRILLS))));
 }

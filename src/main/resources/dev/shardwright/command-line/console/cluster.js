@@ -2,13 +2,13 @@
 import {command, plugin} from './commands.js';
 import {h} from './dom.js';
 import {backupHistory} from './history.js';
-import {events, lists, rows} from './kubernetes.js';
+import {events, isOperatorDown, lists, rows} from './kubernetes.js';
 import {loss} from './loss.js';
 import {Said} from './messages.js';
 import {nodeTable} from './nodes.js';
-import {badge, conditions, link, place, refusals, section, stateOf, table} from './parts.js';
+import {badge, conditions, link, place, proof, refusals, section, stateOf, table} from './parts.js';
 import {repositoriesOf, runsOf, schedulesOf} from './runs.js';
-import {nextRun, sorted} from './state.js';
+import {condition, isServing, nextRun, sorted} from './state.js';
 import {DAY, ago, date, number} from './text.js';
 import {timeline} from './timeline.js';
 import {otherConcerns, runningWork, verdictOf} from './verdict.js';
@@ -58,24 +58,48 @@ function backups(cluster, stored) {
             State: stateOf,
             'Last success': ({status}) => ago(status?.lastSuccess?.at) ?? h('span', {class: 'muted'}, 'none by this schedule'),
             'Next run': schedule => ago(nextRun(schedule)),
-            'Restore proven': ({status, spec}) => ago(status?.lastProof?.at) ?? (spec.drill ? badge('warn', 'never') : h('span', {class: 'muted'}, 'no drill')),
-        }, !refused && 'No SnapshotSchedule stores snapshots of this cluster.'));
+            'Restore proven': schedule => proof([schedule]),
+        }, refused ? 'No schedule is shown.' : 'No SnapshotSchedule stores snapshots of this cluster.'));
 }
 
 /** Only those that can work now. */
-function commands(cluster, {snapshotrepositories, refused}) {
-    const {spec: {hibernate}, metadata: {namespace, name}} = cluster;
-    const repositories = repositoriesOf(cluster, snapshotrepositories);
-    const canWrite = refused.includes('snapshotrepositories')
-        || snapshotrepositories.some(({spec, metadata}) => repositories.includes(metadata.name) && !spec.readOnly);
+function commands(cluster, stored) {
+    const {namespace, name} = cluster.metadata;
+    const repositories = isServing(cluster) ? repositoriesOf(cluster, stored.snapshotrepositories) : [];
     const all = [
         ['Explain its state', 'why', name],
-        !hibernate && canWrite && ['Take a snapshot now', 'backup', name],
-        ...(hibernate ? [] : repositories).map(repository => ['List the snapshots of a repository', 'snapshots', repository]),
-        hibernate ? ['Start the nodes', 'start', name] : ['Stop the nodes, and keep their data', 'stop', name],
+        ...backupCommands(cluster, stored),
+        ...repositories.map(repository => ['List the snapshots of a repository', 'snapshots', repository]),
+        !isOperatorDown && switchCommand(cluster),
     ];
     return section('Commands', h('dl', {class: 'commands'}, all.filter(Boolean).map(([purpose, ...words]) =>
         h('div', {}, h('dt', {}, purpose), h('dd', {}, command(plugin(namespace, ...words)))))));
+}
+
+/** One for each choice that the command backup would ask for. A red cluster has no complete snapshot to take. */
+function backupCommands(cluster, {snapshotrepositories, snapshotschedules, refused}) {
+    if (!isServing(cluster) || cluster.status.health === 'red' || refused.includes('snapshotschedules')) return [];
+    const own = repositoriesOf(cluster, snapshotrepositories);
+    const writable = snapshotrepositories.filter(({spec, metadata}) => own.includes(metadata.name) && !spec.readOnly);
+    const choices = writable.flatMap(repository => {
+        const schedules = snapshotschedules.filter(({spec}) => spec.template.spec.repositoryRef.name === repository.metadata.name);
+        return schedules.length
+            ? schedules.map(({metadata: {name}}) => ({repository, detail: `like the schedule ${name}`, option: ['--schedule', name]}))
+            : [{repository, detail: `into ${repository.metadata.name}`, option: ['--repository', repository.metadata.name]}];
+    });
+    const isOnly = choices.length === 1;
+    return choices.filter(({repository}) => takesSnapshots(condition(repository, 'Ready'))).map(({detail, option}) =>
+        [`Take a snapshot now${isOnly ? '' : `, ${detail}`}`, 'backup', cluster.metadata.name, ...(isOnly ? [] : option)]);
+}
+
+const takesSnapshots = ready => ready?.status !== 'False' || ready.reason === 'StorageNotDurable';
+
+/** The operator neither stops nor starts a paused cluster, and stops none that has not formed. */
+function switchCommand(cluster) {
+    const {spec: {paused, hibernate}, metadata: {name}} = cluster;
+    if (paused) return ['End the pause. The operator then applies the spec', 'resume', name];
+    if (hibernate) return ['Start the nodes', 'start', name];
+    return condition(cluster, 'Bootstrapped')?.status === 'True' && ['Stop the nodes, and keep their data', 'stop', name];
 }
 
 /** With grants, users can be in other namespaces. Without the permission to list all, those of its own namespace are shown. */

@@ -22,12 +22,18 @@ export const withOptions = quoted => [quoted, ...OPTIONS.map(quote)].join(' ');
 /** A command line of the kubectl plugin. The namespace can be empty. */
 export const plugin = (namespace, ...words) => commandLine(['kubectl', 'shardwright', ...words, ...(namespace ? ['-n', namespace] : [])]);
 
+/** The command that ends the suspension of a schedule, or the pause of another resource. */
+export const release = ({spec, metadata: {namespace}}, name) => (spec.suspend
+    ? commandLine(['kubectl', 'patch', name, '--type', 'merge', '-p', '{"spec":{"suspend":false}}', '-n', namespace])
+    : plugin(namespace, 'resume', name));
+
 export const copyButton = (line, label) =>
     h('button', {type: 'button', 'data-copy': line, title: `Copy: ${line}`, 'aria-label': `Copy: ${line}`}, icon('copy'), label);
 
-/** A command line with its button. A line breaks between its words if it can. */
+/** A command line with its button. A line breaks between its words, or before the value of an option, if it can. */
 export const command = line => h('span', {class: 'command'},
-    h('code', {}, line.split(' ').map((word, i) => [i > 0 && ' ', h('span', {}, word)])), copyButton(line));
+    h('code', {}, line.split(' ').map((word, i) => [i > 0 && ' ', word.split(/(?<=^'?--[\w-]+=)/).map(part => h('span', {}, part))])),
+    copyButton(line));
 
 let timer;
 

@@ -24,14 +24,26 @@ function selection(names) {
     return (...itsNames) => entries.findLast(({pattern}) => itsNames.some(name => name && pattern.test(name)))?.excludes === false;
 }
 
-/** The runs with the documents of these indices. The number is undefined until it is read, and if an index was not counted. */
+/**
+ * The runs with what they have of these indices. `documents` are those of the counted ones; undefined if there are none.
+ * Once the counts are read, `uncounted` has the other indices, `absent` the names that a restore would not find, and
+ * `hasStream` says whether an index belongs to a data stream.
+ */
 export function withDocumentsOf(names, runs) {
     const selects = selection(names);
-    const documents = ({indices, streams}) => {
-        const numbers = Object.keys(indices).filter(index => selects(index, streams[index])).map(index => indices[index]);
-        return numbers.includes(null) ? undefined : numbers.reduce((sum, one) => sum + one, 0);
+    const wanted = names.filter(name => !name.startsWith('-'));
+    const contents = ({indices, streams}) => {
+        const selected = Object.keys(indices).filter(index => selects(index, streams[index]));
+        const numbers = selected.map(index => indices[index]).filter(count => count !== null);
+        const isAbsent = name => !name.includes('*') && !Object.hasOwn(indices, name) && !Object.values(streams).includes(name);
+        return {
+            documents: numbers.length ? numbers.reduce((sum, one) => sum + one) : undefined,
+            uncounted: selected.filter(index => indices[index] === null),
+            absent: selected.length ? wanted.filter(isAbsent) : wanted,
+            hasStream: selected.some(index => Object.hasOwn(streams, index)),
+        };
     };
-    return runs.map(run => ({...run, documents: known.get(run.uid) && documents(known.get(run.uid))}));
+    return runs.map(run => ({...run, documents: undefined, ...(known.get(run.uid) && contents(known.get(run.uid)))}));
 }
 
 export const unread = runs => runs.filter(run => run.isStored && run.countsConfigMap && !known.has(run.uid));

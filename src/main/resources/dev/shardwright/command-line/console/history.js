@@ -6,9 +6,11 @@ import {h, patch} from './dom.js';
 import {paragraph} from './messages.js';
 import {badge, link} from './parts.js';
 import {hasProblem} from './runs.js';
+import {isServing} from './state.js';
 import {DAY, clock, counted, date, number} from './text.js';
 
 const RANGES = new Map([['24 h', DAY], ['7 days', 7 * DAY], ['30 days', 30 * DAY], ['All', undefined]]);
+const MOST_NAMES = 3;
 const KEYS = new Map([['ArrowLeft', 'earlier'], ['ArrowRight', 'later'], ['Home', 'first'], ['End', 'last'], ['PageUp', 'earlierFailure'], ['PageDown', 'laterFailure']]);
 
 /** The runs on the page, and what the user has chosen. The choice stays when the page reads the runs again. */
@@ -75,8 +77,8 @@ function figure() {
                 button('earlier', 'Earlier', '‹'),
                 button('later', 'Later', '›'),
                 runs.some(hasProblem) && button('laterFailure', 'Later failure', 'Failure ›')),
-            chosen.tone !== 'good' && paragraph(chosen.message, chosen.status),
-            canRestore(chosen) && !shown.cluster.spec.hibernate && restore(chosen)));
+            (chosen.tone !== 'good' || chosen.isPartial) && paragraph(chosen.message, chosen.status),
+            canRestore(chosen) && isServing(shown.cluster) && restore(chosen)));
 }
 
 const ofIndices = () => (indexNames(shown.index).length > 0 ? ` of ${indexNames(shown.index).join(', ')}` : '');
@@ -106,14 +108,22 @@ const measures = ({time, documents}) => `${date(time)}, ${clock(time)}${document
 /** Why a complete snapshot may be the wrong one. */
 function shortage(run) {
     if (!canRestore(run)) return undefined;
-    if (ofIndices()) return run.documents === 0 && `No documents${ofIndices()}`;
+    if (run.absent?.length) return `Not in this snapshot: ${run.absent.join(', ')}`;
+    if (ofIndices()) return run.documents === 0 && !run.uncounted.length && `No documents${ofIndices()}`;
     const {fuller, snapshot, newest} = shown.cluster.status?.recoveryPoint ?? {};
     return fuller && [snapshot, newest].includes(run.snapshot ?? run.name) && `Far fewer documents than ${fuller}`;
+}
+
+/** What the number of documents leaves out. */
+function notCounted({isStored, documents, absent = [], uncounted = []}) {
+    if (uncounted.length) return `Not counted: ${uncounted.length > MOST_NAMES ? `${number(uncounted.length)} indices` : uncounted.join(', ')}`;
+    return isStored && documents === undefined && !absent.length && 'Number of documents unknown';
 }
 
 const headline = run => h('p', {class: 'which'},
     h('b', {}, run.kind ? [run.isDrill ? 'Drill ' : 'Snapshot ', link(run.kind, shown.cluster.metadata.namespace, run.name)] : nameOf(run)),
     shortage(run) ? badge('warn', shortage(run)) : badge(run.tone, run.text),
+    notCounted(run) && badge('unknown', notCounted(run)),
     h('span', {class: 'muted'}, measures(run)));
 
 const canRestore = run => run.isStored && !hasProblem(run);
@@ -121,15 +131,21 @@ const canRestore = run => run.isStored && !hasProblem(run);
 /** The newest snapshot can have saved the damage. Without --snapshot the operator checks that, so only the user's choice adds it. */
 function restore(run) {
     const {namespace, name} = shown.cluster.metadata;
+    if (!ofIndices()) return hint('To restore an index, enter its name in the field Index.');
+    if (run.absent?.length) return hint('Choose a snapshot that has it, or correct the name. Enter an index or a data stream, not an alias.');
     const isChosen = run.key === shown.key;
     const from = [...(isChosen ? ['--snapshot', run.name] : []), ...(shown.repositories.length > 1 ? ['--repository', run.repository] : [])];
-    // No index has capitals in its name, so the command changes nothing until the user has entered one.
-    const line = (...how) => command(plugin(namespace, 'restore', name, indexNames(shown.index).join() || 'INDEX', ...from, ...how));
+    const line = (...how) => command(plugin(namespace, 'restore', name, indexNames(shown.index).join(), ...from, ...how));
     const source = isChosen ? 'this snapshot' : 'its newest snapshot';
+    const obstacle = (run.hasStream && 'A data stream') || (run.uncounted?.length > 0 && 'An index that was not counted');
+    const renamed = obstacle ? `Restore from ${source} under another name. ${obstacle} cannot be replaced` : 'Or restore under another name';
     return h('dl', {class: 'commands restore'},
-        h('div', {}, h('dt', {}, `Restore from ${source}. An existing index is replaced, and kept as a copy. It refuses writes meanwhile`), h('dd', {}, line('--replace'))),
-        h('div', {}, h('dt', {}, 'Or restore under another name'), h('dd', {}, line('--to', 'restored-*'))));
+        !obstacle && h('div', {},
+            h('dt', {}, `Restore from ${source}. An existing index is replaced, and kept as a copy. It refuses writes meanwhile`), h('dd', {}, line('--replace'))),
+        h('div', {}, h('dt', {}, renamed), h('dd', {}, line('--to', 'restored-*'))));
 }
+
+const hint = text => h('p', {class: 'hint'}, text);
 
 function redraw(change) {
     Object.assign(shown, change);

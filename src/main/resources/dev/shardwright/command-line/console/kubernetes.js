@@ -89,7 +89,14 @@ export async function lists(plurals, namespace = scope) {
 export const resource = (plural, namespace, name) => get(plural, {namespace, name});
 
 /** `downFor` is for how long no operator has run. `isHidden` is true if the user may not find that out. */
-export const operator = namespace => get('operator', {namespace});
+export async function operator(namespace) {
+    const seen = await get('operator', {namespace});
+    isOperatorDown = Boolean(seen.downFor);
+    return seen;
+}
+
+/** What the last read has found. Without an operator, a status describes the past. */
+export let isOperatorDown = false;
 
 /** False without the permission to find that out. */
 export const lacksNamespace = namespace => get('namespace', {namespace}).then(() => false, failure => failure.status === 404);

@@ -1,8 +1,8 @@
 // The views that list resources.
 import {h} from './dom.js';
 import {Failure, KINDS, NO_NAMESPACE, events, lacksNamespace, lists, scope} from './kubernetes.js';
-import {address, applied, badge, clusterOf, health, link, nodes, place, progress, recovery, refusals, section, stateOf, step, table, tally, title, workBar} from './parts.js';
-import {schedulesOf} from './runs.js';
+import {address, applied, badge, clusterOf, health, link, nodes, place, pods, progress, proof, recovery, refusals, section, stateOf, step, table, tally, title, verified, workBar} from './parts.js';
+import {clusterOfSnapshot, schedulesOf} from './runs.js';
 import {nextRun, now, sorted, workOfVerdict} from './state.js';
 import {ago, number} from './text.js';
 import {timeline} from './timeline.js';
@@ -24,7 +24,6 @@ const nothing = (refused, plural) => (refused.includes(plural) ? 'Not shown.' : 
 export async function clusters() {
     const {elasticclusters, snapshotrepositories, snapshotschedules, refused} =
         await visible('elasticclusters', 'snapshotrepositories', 'snapshotschedules');
-    const proof = cluster => !refused.length && lastProof(schedulesOf(cluster, snapshotschedules, snapshotrepositories));
     return [
         h('h1', {}, 'Clusters'),
         tally(elasticclusters),
@@ -36,19 +35,10 @@ export async function clusters() {
             Nodes: nodes,
             Version: ({status}) => status?.version,
             'Recovery point': recovery,
-            'Restore proven': cluster => proof(cluster) ?? h('span', {class: 'muted'}, 'no schedule'),
+            'Restore proven': cluster => !refused.length && proof(schedulesOf(cluster, snapshotschedules, snapshotrepositories)),
             'What happens': cluster => [text(now(cluster)), workOfVerdict(cluster) && workBar(workOfVerdict(cluster))],
-        }, !refused.includes('elasticclusters') && `There is no cluster ${place()}.`),
+        }, refused.includes('elasticclusters') ? 'Not shown.' : `There is no cluster ${place()}.`),
     ];
-}
-
-const isInDoubt = ({status}) => status?.inDoubt > 0 && status.inDoubt === status.kept;
-
-function lastProof(schedules) {
-    const trusted = schedules.filter(schedule => !isInDoubt(schedule));
-    if (schedules.length && !trusted.length) return badge('bad', 'in doubt');
-    const times = trusted.map(({status}) => status?.lastProof?.at).filter(Boolean).sort();
-    return schedules.length ? ago(times.at(-1)) ?? badge('warn', 'never') : undefined;
 }
 
 export async function backups() {
@@ -62,7 +52,7 @@ export async function backups() {
             State: stateOf,
             Schedule: title,
             'Last backup': ({status}) => ago(status?.lastSuccess?.at),
-            'Restore proven': ({status, spec}) => ago(status?.lastProof?.at) ?? (spec.drill ? badge('warn', 'never') : h('span', {class: 'muted'}, 'no drill')),
+            'Restore proven': schedule => proof([schedule]),
             'Next backup': schedule => ago(nextRun(schedule)),
             Kept: ({status}) => number(status?.kept),
             'What happens': resource => text(now(resource)),
@@ -70,9 +60,9 @@ export async function backups() {
         section('Repositories', table('Repositories', sorted(snapshotrepositories), {
             State: stateOf,
             Repository: title,
-            Cluster: ({status}) => status?.cluster,
+            Cluster: repository => (repository.spec.clusterRef ? clusterOf(repository) : repository.status?.cluster),
             Type: ({status, spec}) => [status?.type, spec.readOnly && ', read-only'],
-            Verified: ({status}) => status?.verifiedAt && [ago(status.verifiedAt), ` by ${status.verifiedNodes} nodes`],
+            Verified: verified,
             'What happens': resource => text(now(resource)),
         }, nothing(refused, 'snapshotrepositories'))),
         indexlifecycles.length > 0 && section('Index lifecycles', table('Index lifecycles', sorted(indexlifecycles), {
@@ -83,13 +73,19 @@ export async function backups() {
             'Indices deleted': ({status}) => number(status?.deletions),
             'What happens': resource => text(now(resource)),
         }, nothing(refused, 'indexlifecycles'))),
-        section('Snapshots', table('Snapshots', newest(snapshots, started), {
+        section('Snapshots', snapshots.length > 0 && h('p', {class: 'hint'},
+            'To restore an index, open its cluster. That page counts the documents of one index: the totals here can hide an emptied one.',
+        ), table('Snapshots', newest(snapshots, started), {
             State: stateOf,
             Snapshot: title,
+            Cluster: snapshot => {
+                const cluster = clusterOfSnapshot(snapshot, snapshotrepositories);
+                return cluster && link('ElasticCluster', snapshot.metadata.namespace, cluster);
+            },
             Repository: ({spec, metadata}) => link('SnapshotRepository', metadata.namespace, spec.repositoryRef.name),
             Started: resource => ago(started(resource)),
             Indices: ({status}) => number(status?.indices),
-            Documents: ({status}) => number(status?.documents),
+            'All documents': ({status}) => number(status?.documents),
             'What happens': resource => progress(resource) ?? text(now(resource)),
         }, nothing(refused, 'snapshots'))),
     ];
@@ -155,7 +151,7 @@ export async function kibanas() {
             State: stateOf,
             Kibana: title,
             Cluster: clusterOf,
-            Pods: ({status}) => `${status?.readyReplicas ?? 0}/${status?.replicas ?? 0}`,
+            Pods: pods,
             Version: ({status}) => status?.version,
             Address: ({spec}) => address(spec.publicBaseUrl),
             'What happens': resource => text(now(resource)),

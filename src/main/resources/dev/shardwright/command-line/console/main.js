@@ -2,7 +2,7 @@
 import {OPTIONS} from './commands.js';
 import {h, patch} from './dom.js';
 import {nothingShown, readFailed, readSucceeded, showFreshness, viewOpened} from './freshness.js';
-import {KINDS, NO_CONSOLE, NO_NAMESPACE, OTHER_CONSOLE, TOO_SLOW, cancelRequests, namespaces, operator, scope} from './kubernetes.js';
+import {Failure, KINDS, NO_CONSOLE, NO_NAMESPACE, OTHER_CONSOLE, TOO_SLOW, cancelRequests, lacksNamespace, namespaces, operator, scope} from './kubernetes.js';
 import {backups, clusters, contentAndUsers, history, kibanas, restores} from './lists.js';
 import {place} from './parts.js';
 import {details} from './resource.js';
@@ -14,6 +14,21 @@ const [bar, main, filter, form] = ['top', 'main', 'filter', 'scope'].map(id => d
 let timer, current, hasData;
 
 const path = () => location.hash.replace(/^#\/?/, '').split('/');
+
+/** The namespace of the resource, or else that of the lists. */
+const shownNamespace = () => path()[1] ?? scope;
+
+/** Reads whether the operator runs, and then the view, which depends on that. */
+async function read() {
+    const namespace = shownNamespace();
+    try {
+        const seen = await operator(namespace);
+        return [await view(), seen];
+    } catch (failure) {
+        // The status 404 does not say what is missing.
+        throw failure.status === 404 && namespace && await lacksNamespace(namespace) ? new Failure(NO_NAMESPACE, '') : failure;
+    }
+}
 
 function view() {
     const [first, namespace, name] = path();
@@ -31,8 +46,6 @@ function openView() {
     for (const link of document.querySelectorAll('nav a')) {
         link.ariaCurrent = link.getAttribute('href') === `#/${path()[0]}` ? 'page' : null;
     }
-    const views = document.querySelector('nav');
-    views.scrollLeft = (views.querySelector('[aria-current]')?.offsetLeft ?? 0) - views.clientWidth / 3;
     viewOpened();
     refresh();
 }
@@ -42,7 +55,7 @@ async function refresh() {
     const mine = current = {};
     const started = Date.now();
     try {
-        const [content, seen] = await Promise.all([view(), operator(path()[1] ?? scope)]);
+        const [content, seen] = await read();
         if (mine !== current) return;
         show(content);
         hasData = true;
@@ -75,6 +88,7 @@ function show(content) {
 function select(part) {
     const wanted = filter.value.trim().toLowerCase();
     for (const row of part.querySelectorAll('[data-row]')) row.hidden = !row.textContent.toLowerCase().includes(wanted);
+    for (const note of part.querySelectorAll('.unmatched')) note.hidden = Boolean(note.previousSibling.querySelector('[data-row]:not([hidden])'));
 }
 
 function explain({status}) {
@@ -82,11 +96,11 @@ function explain({status}) {
         case NO_CONSOLE: return 'The console does not answer. If you have ended it, run kubectl shardwright console again.';
         case OTHER_CONSOLE: return 'The console of this page has ended. Open the link that the new one has printed.';
         case TOO_SLOW: return 'Kubernetes does not answer. Check your network.';
-        case NO_NAMESPACE: return `There is no namespace ${scope}. Enter another one at the top.`;
+        case NO_NAMESPACE: return `There is no namespace ${shownNamespace()}. Enter another one at the top.`;
         case 401: return 'Your login to Kubernetes has expired. Log in again, then run kubectl shardwright console again.';
         case 403: return `You have no permission to read this ${place(path()[1])}. `
             + (path()[1] || scope ? 'Ask an administrator of the namespace, or enter another one at the top.' : 'Enter a namespace at the top.');
-        case 404: return path().length > 1 ? 'This resource does not exist. It may have been deleted.' : 'Shardwright is not installed in this Kubernetes cluster.';
+        case 404: return path().length > 1 ? 'This resource does not exist. It may have been deleted.' : 'Shardwright is not installed in this Kubernetes cluster, or one of its CRDs is missing.';
         case undefined: return 'This page has an error. Please report it.';
         default: return 'The API server of Kubernetes does not answer as expected.';
     }
@@ -101,9 +115,10 @@ document.querySelector('.skip').addEventListener('click', event => {
     main.focus();
 });
 form.namespace.value = scope;
-form.addEventListener('submit', () => {
-    if (path().length === 1) form.action = location.hash;
-    form.namespace.disabled = !form.namespace.value;
+// A list stays. The page of a resource belongs to its own namespace, so the clusters replace it.
+form.addEventListener('submit', event => {
+    event.preventDefault();
+    location.assign(`?${new URLSearchParams(new FormData(form))}#/${path().length === 1 ? path()[0] : ''}`);
 });
 filter.addEventListener('input', () => select(document));
 addEventListener('keydown', event => {

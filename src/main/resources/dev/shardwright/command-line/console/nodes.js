@@ -1,6 +1,7 @@
 // The nodes of a cluster: status.plan, with the host and the volume of each.
 import {copyButton, plugin} from './commands.js';
 import {h, icon} from './dom.js';
+import {isOperatorDown} from './kubernetes.js';
 import {message as readable} from './messages.js';
 import {badge, section, table} from './parts.js';
 import {nodeTone} from './state.js';
@@ -17,7 +18,7 @@ export function nodeTable({status, metadata: {namespace, name}}, pods, claims, s
     };
     const rows = table('Nodes', plan, {
         Node: entry => h('span', {class: 'title'}, badge(nodeTone(entry), entry.node), h('small', {}, pods.find(({Name}) => Name === entry.node)?.Node)),
-        Roles: ({roles, master}) => [master && h('b', {class: 'badge'}, icon('master'), 'elected master'), h('span', {class: 'reason'}, roles?.join(', '))],
+        Roles: ({roles, master, state}) => [master && state === 'Member' && h('b', {class: 'badge'}, icon('master'), 'elected master'), h('span', {class: 'reason'}, roles?.join(', '))],
         Disk: entry => [disk(entry), h('small', {}, claims.filter(({Name}) => Name === `data-${entry.node}`).map(volume))],
         Restarts: ({restarts}) => restarts !== undefined && h(restarts ? 'b' : 'span', {}, restarts),
         State: entry => [
@@ -28,7 +29,7 @@ export function nodeTable({status, metadata: {namespace, name}}, pods, claims, s
     }, 'The operator has not planned any node yet.');
     plan.forEach(({message}) => said.rest(message));
     return [
-        h('section', {class: 'plan'}, h('h2', {}, 'Nodes'), rows),
+        h('section', {class: 'plan'}, h('h2', {}, isOperatorDown ? 'Nodes, as last seen' : 'Nodes'), rows),
         kept.length > 0 && section('Volumes without a node', h('p', {class: 'muted'}, 'They are kept with their data. A new node of the same name uses them.'),
             h('ul', {class: 'kept'}, kept.map(claim => h('li', {}, claim.Name, ' ', h('small', {}, volume(claim)))))),
     ];

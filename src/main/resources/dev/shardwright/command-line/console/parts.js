@@ -1,8 +1,8 @@
 // Parts that several views share.
 import {h, icon} from './dom.js';
-import {KINDS, SHORT_NAMES, scope} from './kubernetes.js';
-import {STATES, nodeTone, sorted, state} from './state.js';
-import {age, ago, number, words} from './text.js';
+import {KINDS, SHORT_NAMES, isOperatorDown, scope} from './kubernetes.js';
+import {STATES, hold, isUnwatched, nodeTone, sorted, state} from './state.js';
+import {age, ago, counted, number, words} from './text.js';
 
 const PLURALS = Object.fromEntries(Object.entries(KINDS).map(([plural, kind]) => [kind, plural]));
 const MOST_NODES = 24;
@@ -34,13 +34,39 @@ export const badge = (tone, text) => h('span', {class: `badge ${tone}`}, icon(to
 
 export function stateOf(resource) {
     const {tone, text} = state(resource);
-    return badge(tone, text);
+    const held = hold(resource);
+    return held && held !== text ? h('span', {class: 'states'}, badge('idle', held), badge(tone, text)) : badge(tone, text);
 }
 
-export const health = cluster => {
-    const value = cluster.status?.health ?? 'unknown';
+/** A node that stops can still report a health, which no client gets. */
+export function health({status}) {
+    const value = isOperatorDown || status?.nodes?.startsWith('0/') ? 'unknown' : status?.health ?? 'unknown';
     return h('span', {class: `health ${value}`}, value);
-};
+}
+
+/** A number that is true only while the operator renews it. */
+const reported = text => (isOperatorDown && text ? `last seen ${text}` : text);
+
+/** The ready and the wanted pods of a Kibana. */
+export const pods = ({status}) => status?.replicas !== undefined && reported(`${status.readyReplicas ?? 0}/${status.replicas}`);
+
+/** When the nodes have last verified a repository. */
+export const verified = ({status}) => status?.verifiedAt && [ago(status.verifiedAt), status.verifiedNodes > 0 && ` by ${counted(status.verifiedNodes, 'node')}`];
+
+const isInDoubt = ({status}) => status?.inDoubt > 0 && status.inDoubt === status.kept;
+
+const newestOf = (schedules, field) => schedules.map(({status}) => status?.[field]?.at ?? '').sort().at(-1);
+
+/** The last drill of these schedules that has proven a restore, and what speaks against it. All views judge it here. */
+export function proof(schedules) {
+    const trusted = schedules.filter(schedule => !isInDoubt(schedule));
+    if (!trusted.length) return schedules.length ? badge('bad', 'in doubt') : h('span', {class: 'muted'}, 'no schedule');
+    const last = newestOf(trusted, 'lastProof');
+    if (!last) return trusted.some(({spec}) => spec.drill) ? badge('warn', 'never') : h('span', {class: 'muted'}, 'no drill');
+    // A skipped drill has found nothing wrong.
+    const failed = newestOf(trusted.filter(({status}) => status?.lastFailedDrill?.at !== status?.lastSkippedDrill?.at), 'lastFailedDrill');
+    return [ago(last), failed > last && h('div', {}, badge('bad', 'a later drill failed'))];
+}
 
 export const outcomeOf = ({outcome, untilNextRun}) => words(outcome) + (untilNextRun ? ', until the next run' : '');
 
@@ -67,7 +93,7 @@ export function recovery({spec, status}) {
 export function nodes({status}) {
     const plan = status?.plan ?? [];
     const squares = plan.length <= MOST_NODES && plan.map(node => h('i', {class: nodeTone(node), title: `${node.node}: ${node.state}`}));
-    return h('span', {class: 'nodes'}, status?.nodes ?? '', squares && h('span', {'aria-hidden': 'true'}, squares));
+    return h('span', {class: 'nodes'}, reported(status?.nodes), squares && h('span', {'aria-hidden': 'true'}, squares));
 }
 
 /** Columns are functions from a row to its content. Empty ones are left out. On narrow screens, each row becomes a card. */
@@ -77,10 +103,13 @@ export function table(caption, rows, columns, empty) {
     const cells = rows.map(row => labels.map(label => h('td', {'data-label': label}, h('div', {}, columns[label](row)))));
     const isUsed = labels.map((_, column) => cells.some(row => row[column].textContent));
     const used = (_, column) => isUsed[column];
-    return h('table', {'aria-label': caption},
+    return filtered(h('table', {'aria-label': caption},
         h('thead', {}, h('tr', {}, labels.filter(used).map(label => h('th', {scope: 'col'}, label)))),
-        h('tbody', {}, cells.map(row => h('tr', {'data-row': true}, row.filter(used)))));
+        h('tbody', {}, cells.map(row => h('tr', {'data-row': true}, row.filter(used))))));
 }
+
+/** An element with rows, and the sentence that is shown while the filter hides all of them. */
+export const filtered = rows => [rows, h('p', {class: 'empty unmatched', hidden: true}, 'No row has the text of the filter.')];
 
 export const section = (heading, ...content) => h('section', {}, h('h2', {}, heading), content);
 
@@ -92,7 +121,8 @@ export const card = (tone, heading, ...content) => h('article', {}, icon(tone), 
 /** lastTransitionTime is when the status changed. The reason and the message can be much newer. */
 export const lasting = ({status, lastTransitionTime}) => [status, ' for ', age(lastTransitionTime)];
 
-export const conditions = ({status}) => section('Conditions', h('ul', {class: 'conditions'}, (status?.conditions ?? []).map(found =>
+export const conditions = ({status}) => section('Conditions',
+    !status?.conditions?.length && h('p', {class: 'empty'}, 'The status has none yet.'), h('ul', {class: 'conditions'}, (status?.conditions ?? []).map(found =>
     h('li', {}, h('b', {}, found.type), h('span', {}, lasting(found)), h('small', {}, found.reason)))));
 
 /** How many resources are in each state. Clusters are counted by their verdict. */
@@ -102,7 +132,7 @@ export function tally(resources) {
 }
 
 export function progress({status}) {
-    if (!status || status.finishedAt || status.percent === undefined) return undefined;
+    if (!status || isUnwatched({status}) || status.finishedAt || status.percent === undefined) return undefined;
     return bar(status.percent, 100, `${status.percent} %${status.eta ? `, ${status.eta} left` : ''}`);
 }
 
@@ -118,7 +148,7 @@ const MIGRATION = [['Registering', 'Repository'], ['Snapshotting', 'First snapsh
 /** All steps of a Restore or Migration, and which one is current: -1 if none. */
 function course({kind, status}) {
     const all = kind === 'Restore' ? RESTORE : MIGRATION;
-    return [all.map(([step, text]) => text ?? step), status?.finishedAt ? -1 : all.findIndex(([step]) => (status?.step ?? status?.phase ?? '').startsWith(step))];
+    return [all.map(([step, text]) => text ?? step), status?.finishedAt || isOperatorDown ? -1 : all.findIndex(([step]) => (status?.step ?? status?.phase ?? '').startsWith(step))];
 }
 
 export function steps(resource) {

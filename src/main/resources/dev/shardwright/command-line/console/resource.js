@@ -1,11 +1,12 @@
 // The page of one resource: what happens now, its facts, and its timeline. A cluster has a page of its own.
 import {clusterPage} from './cluster.js';
-import {command, commandLine, plugin} from './commands.js';
+import {command, commandLine, plugin, release} from './commands.js';
 import {h} from './dom.js';
-import {KINDS, SHORT_NAMES, events, resource} from './kubernetes.js';
+import {KINDS, SHORT_NAMES, events, lists, resource} from './kubernetes.js';
 import {Said, advice, paragraph} from './messages.js';
-import {address, applied, badge, card, clusterOf, conditions, facts, health, lasting, link, nodes, progress, section, stateOf, steps, table} from './parts.js';
-import {isOutdated, nextRun, problems, state, toneOf} from './state.js';
+import {address, applied, badge, card, clusterOf, conditions, facts, health, lasting, link, nodes, pods, progress, section, stateOf, steps, table, verified} from './parts.js';
+import {clusterOfSnapshot} from './runs.js';
+import {condition as conditionOf, hold, isOutdated, isUnwatched, nextRun, problems, state, toneOf} from './state.js';
 import {ago, bytes, number, words} from './text.js';
 import {timeline} from './timeline.js';
 
@@ -25,15 +26,29 @@ export async function details(plural, namespace, name) {
         itsFacts,
         h('div', {class: 'columns'},
             h('div', {},
-                section('Now', happening(found, said), command(plugin(namespace, 'why', `${shortName}/${name}`))),
+                section('Now', hold(found) && held(found, `${shortName}/${name}`), happening(found, said), command(plugin(namespace, 'why', `${shortName}/${name}`))),
+                found.kind === 'Snapshot' && await wayToRestore(found),
                 parts?.main,
                 section('Timeline', timeline([found], await events(namespace, found), said))),
             h('aside', {}, parts?.aside, conditions(found))),
     ];
 }
 
+const held = (found, name) => card('idle', hold(found), h('p', {},
+    found.spec.suspend ? 'No run starts, also if a problem is corrected.' : 'The operator changes nothing.', ' To continue: ', command(release(found, name))));
+
+/** The commands for a restore are on the page of the cluster, which has the documents of each index. */
+async function wayToRestore(snapshot) {
+    if (conditionOf(snapshot, 'Succeeded')?.status !== 'True') return undefined;
+    const {namespace} = snapshot.metadata;
+    const cluster = clusterOfSnapshot(snapshot, (await lists(['snapshotrepositories'], namespace)).snapshotrepositories);
+    return cluster && section('Restore', h('p', {},
+        'To restore an index, open the cluster ', link('ElasticCluster', namespace, cluster), ', and enter the index under Backups. The total here can hide an emptied index.'));
+}
+
 /** The same as `kubectl shardwright why`. */
 function happening(found, said) {
+    if (isUnwatched(found)) return card('unknown', 'Unknown', h('p', {}, 'The operator does not run. The facts and conditions on this page are the last that it has written.'));
     const all = problems(found);
     const known = state(found);
     return [
@@ -58,7 +73,7 @@ const FACTS = {
     Kibana: ({spec, status, metadata}) => ({
         Cluster: clusterOf({spec, metadata}),
         Version: status?.version,
-        Pods: `${status?.readyReplicas ?? 0}/${status?.replicas ?? 0}`,
+        Pods: pods({status}),
         Address: address(spec.publicBaseUrl),
     }),
     SnapshotRepository: ({status, spec}) => ({
@@ -66,16 +81,16 @@ const FACTS = {
         Type: status?.type,
         Name: status?.repository,
         Access: spec.readOnly ? 'read-only' : 'read and write',
-        Verified: status?.verifiedAt && [ago(status.verifiedAt), ` by ${status.verifiedNodes} nodes`],
+        Verified: verified({status}),
     }),
     SnapshotSchedule: ({spec, status, metadata}) => ({
         Schedule: `${spec.schedule} (${spec.timeZone})`,
-        'Next backup': ago(nextRun({status})),
+        'Next backup': ago(nextRun({spec, status})),
         'Last backup': status?.lastSuccess && [link('Snapshot', metadata.namespace, status.lastSuccess.name), ' ', ago(status.lastSuccess.at)],
         'Restore proven': status?.lastProof && [link('Restore', metadata.namespace, status.lastProof.name), ' ', ago(status.lastProof.at)],
         'Recovery proven': status?.lastProvenRecovery && [ago(status.lastProvenRecovery.at), `, took ${status.lastProvenRecovery.duration}`],
         'Features left out': status?.lastProvenRecovery?.leftOutFeatures?.join(', '),
-        'Next drill': ago(status?.nextDrill),
+        'Next drill': !isUnwatched({status}) && ago(status?.nextDrill),
         Kept: number(status?.kept),
     }),
     Snapshot: ({spec, status, metadata}) => ({

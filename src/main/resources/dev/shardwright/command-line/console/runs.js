@@ -18,6 +18,10 @@ export const repositoriesOf = ({metadata}, repositories) => repositories
     .filter(({spec, metadata: {namespace}}) => namespace === metadata.namespace && spec.clusterRef?.name === metadata.name)
     .map(repository => repository.metadata.name);
 
+/** The name of the ElasticCluster that a Snapshot is of; undefined if its repository is unknown or external. */
+export const clusterOfSnapshot = ({spec, metadata: {namespace}}, repositories) => repositories
+    .find(({metadata}) => metadata.namespace === namespace && metadata.name === spec.repositoryRef.name)?.spec.clusterRef?.name;
+
 /** The schedules that store snapshots of a cluster. As in its verdict, one without a repository counts for each cluster. */
 export function schedulesOf(cluster, schedules, repositories) {
     const own = repositoriesOf(cluster, repositories);
@@ -56,6 +60,7 @@ function fromResource(resource) {
         schedule: metadata.labels?.[SCHEDULE],
         documents: isDrill ? status?.verification?.documents : status?.documents,
         message: cause?.message,
+        isPartial: cause?.reason === 'PartlyVerified',
         isStored: !isDrill && condition(resource, 'Succeeded')?.status === 'True',
         kind, status, isDrill, tone, text,
     };

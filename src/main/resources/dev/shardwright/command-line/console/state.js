@@ -1,4 +1,5 @@
 // The state of a resource: for a cluster the verdict that the plugin has added, and what the conditions mean for other kinds.
+import {isOperatorDown} from './kubernetes.js';
 import {words} from './text.js';
 
 /** From worst to best. Each has a shape in index.html. */
@@ -68,7 +69,6 @@ const PASSING = new Set([
     'WaitingForRestore',
     'WaitingForVersion',
 ]);
-const UNPROVEN = new Set(['NotVerified', 'PartlyVerified']);
 
 export const condition = (resource, type) => resource.status?.conditions?.find(found => found.type === type);
 
@@ -83,6 +83,16 @@ export function problems(resource) {
 
 /** Whether the operator has not read the last change of the spec yet. */
 export const isOutdated = ({metadata, status}) => !status?.finishedAt && (status?.observedGeneration ?? 0) < metadata.generation;
+
+/** Whether its status describes the past, because no operator renews it. The result of work that has ended stays true. */
+export const isUnwatched = ({status}) => isOperatorDown && !status?.finishedAt;
+
+/** The word for a spec that holds the work of the operator. A problem of the resource must not hide it. */
+export const hold = ({spec}) => (spec.suspend ? 'Suspended' : spec.paused && 'Paused');
+
+/** Whether the operator can take and restore snapshots on this cluster now. */
+export const isServing = cluster => !isOperatorDown && !cluster.spec.hibernate && ['green', 'yellow', 'red'].includes(cluster.status?.health)
+    && !['NotFormed', 'Recovering', 'Standby'].includes(condition(cluster, 'Ready')?.reason);
 
 /** The verdict in the status of a cluster, unless the plugin does not trust it. */
 export const trustedVerdict = ({verdict, status}) => (verdict.state === status?.verdict?.state ? status.verdict : undefined);
@@ -103,6 +113,7 @@ export function state(resource) {
     const stalled = condition(resource, 'Stalled');
     const changing = condition(resource, 'Reconciling');
     if (resource.metadata.deletionTimestamp) return {tone: 'busy', text: 'Being deleted'};
+    if (isUnwatched(resource)) return {tone: 'unknown', text: 'Unknown'};
     if (isOutdated(resource)) return {tone: 'unknown', text: resource.status?.observedGeneration > 0 ? 'Change not read yet' : 'No status yet'};
     if (stalled?.status === 'True') return because('bad', stalled);
     const doubt = condition(resource, 'Trusted');
@@ -123,14 +134,16 @@ export function state(resource) {
     return because('good', ready, 'Ready');
 }
 
-/** A schedule that is not ready takes no snapshot at that time. */
-export const nextRun = schedule => (condition(schedule, 'Ready')?.status === 'False' ? undefined : schedule.status?.nextRun);
+/** A schedule that is suspended or not ready, or has no operator, takes no snapshot at that time. */
+export const nextRun = schedule =>
+    (isOperatorDown || hold(schedule) || condition(schedule, 'Ready')?.status === 'False' ? undefined : schedule.status?.nextRun);
 
 /** A new schedule protects nothing yet, but nothing has failed. */
 const isFirstRun = ({status}, {reason}) => reason === 'NoRunYet' || (reason === 'RunUnderWay' && !status.lastFailure && !status.lastMissed);
 
+/** As for the operator, PartlyVerified is a proof: all that could be compared agrees. */
 function finished({status, reason}) {
-    if (status === 'True') return UNPROVEN.has(reason) ? 'warn' : 'good';
+    if (status === 'True') return reason === 'NotVerified' ? 'warn' : 'good';
     return status === 'False' ? 'bad' : 'busy';
 }
 
@@ -161,6 +174,7 @@ export const sorted = resources => resources
 
 /** The icon for a node of status.plan. */
 export function nodeTone({state: at, intent, blockedBy}) {
+    if (isOperatorDown) return 'unknown';
     if (at === 'Failing') return 'bad';
     if (at === 'Member') return intent === 'Keep' ? 'good' : blockedBy ? 'wait' : 'busy';
     return at === 'Absent' && intent === 'Keep' ? 'idle' : 'busy';

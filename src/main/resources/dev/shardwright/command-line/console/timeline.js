@@ -2,7 +2,7 @@
 import {h, icon} from './dom.js';
 import {KINDS} from './kubernetes.js';
 import {message as readable} from './messages.js';
-import {link} from './parts.js';
+import {filtered, link} from './parts.js';
 import {toneOf} from './state.js';
 import {clock, date} from './text.js';
 
@@ -46,7 +46,8 @@ export function timeline(resources, events, said) {
     const entries = [...written, ...changes].sort((a, b) => Date.parse(b.time) - Date.parse(a.time) || b.order - a.order).slice(0, MOST);
     const statuses = new Map(resources.map(({kind, metadata, status}) => [key({kind, ...metadata}), status]));
     const without = !events && h('p', {class: 'notice'}, 'You have no permission to read events here. These are only the last changes of conditions.');
-    return [without, [...Map.groupBy(entries, ({time}) => date(time))].map(([day, all]) => [
+    if (!entries.length) return [without, h('p', {class: 'empty'}, 'There is nothing to show. Kubernetes keeps events for an hour by default.')];
+    return [without, filtered(h('div', {}, [...Map.groupBy(entries, ({time}) => date(time))].map(([day, all]) => [
         h('h3', {class: 'day'}, day),
         h('ol', {class: 'timeline'}, all.map(entry => h('li', {'data-row': true},
             h('time', {datetime: entry.time}, clock(entry.time)),
@@ -56,5 +57,5 @@ export function timeline(resources, events, said) {
                 !said && [' ', link(entry.kind, entry.namespace, entry.name), h('small', {}, ` ${entry.kind} in ${entry.namespace}`)],
                 entry.count > 1 && h('small', {}, ` ${entry.count} times`),
                 entry.message && !said?.has(entry.message) && h('p', {}, readable(entry.message, statuses.get(key({...entry, reason: undefined})))))))),
-    ])];
+    ])))];
 }

@@ -1,6 +1,7 @@
 // The top of a cluster's page: the verdict of the operator, the problems behind it, and the running work.
 import {command} from './commands.js';
 import {h, icon} from './dom.js';
+import {isOperatorDown} from './kubernetes.js';
 import {advice, message as readable, overlap, paragraph} from './messages.js';
 import {card, reference, workBar} from './parts.js';
 import {condition, problems, state, trustedVerdict, workOfVerdict} from './state.js';
@@ -70,5 +71,5 @@ export function runningWork(cluster, said) {
         entry.resource && h('p', {}, reference(namespace, entry.resource))));
     const isInTable = plan.some(({message}) => overlap(waitingFor, message));
     const wait = verdict && !isInTable && paragraph(said.rest(waitingFor), cluster.status);
-    return (entries.length > 0 || wait) && h('section', {class: 'panel'}, h('h2', {}, 'Running work'), h('ul', {}, entries), wait);
+    return (entries.length > 0 || wait) && h('section', {class: 'panel'}, h('h2', {}, isOperatorDown ? 'Work, as last seen' : 'Running work'), h('ul', {}, entries), wait);
 }

@@ -40,8 +40,8 @@ class BackupHistoryTest extends InBrowser {
                         "logs", List.of("300", "501", "1"),
                         "orders, log*", List.of("1.8K", "2K", "1"),
                         "* -orders -closed", List.of("300", "501", "1"),
-                        "closed", List.of("0", "0"),
-                        "order", List.of("0", "0", "0"))
+                        "closed", List.<String>of(),
+                        "order", List.<String>of())
                 .forEach((names, expected) -> {
                     enterIndex(names);
                     assertThat(each(".chart .count", "e.textContent")).as(names).isEqualTo(expected);
@@ -50,12 +50,6 @@ class BackupHistoryTest extends InBrowser {
 
         go("elasticclusters/on-call/stuck", "by-hand");
         assertThat(each("#index", "e.value")).containsExactly("");
-    }
-
-    private void enterIndex(String names) {
-        browser.evaluate("document.getElementById('index').select()");
-        browser.type(names);
-        browser.await("not read yet", false);
     }
 
     @Test

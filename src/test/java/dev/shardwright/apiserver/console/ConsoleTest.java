@@ -385,7 +385,7 @@ class ConsoleTest extends InBrowser {
                 """.formatted(namespace));
         browser.open(console("-n", namespace));
         browser.await("Degraded");
-        assertThat(row(namespace + "/es")).contains("never").doesNotContain("no schedule");
+        assertThat(row(namespace + "/es")).contains("no drill").doesNotContain("no schedule");
 
         go("backups", "Repositories");
         assertThat(row(namespace + "/nightly"))

@@ -79,9 +79,8 @@ class CopiedCommandsTest extends InBrowser {
     @Test
     void aRestoreWorksForAnExistingIndexAndNamesOnlyASnapshotThatTheUserHasChosen() throws IOException {
         openCluster("restoring");
-        browser.evaluate("document.getElementById('index').focus()");
-        browser.type("--yes orders* users");
-        String restore = "kubectl shardwright restore restoring 'orders*,users' ";
+        enterIndex("--yes orders* users*");
+        String restore = "kubectl shardwright restore restoring 'orders*,users*' ";
         assertThat(offered()).contains(restore + "--replace" + HERE, restore + "--to 'restored-*'" + HERE);
 
         click("[data-move=earlier]");

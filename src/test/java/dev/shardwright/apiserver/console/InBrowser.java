@@ -114,6 +114,13 @@ abstract class InBrowser {
                 .toList();
     }
 
+    /** Enters names in the field Index, and waits for their counts. */
+    void enterIndex(String names) {
+        browser.evaluate("document.getElementById('index').select()");
+        browser.type(names);
+        browser.await("not read yet", false);
+    }
+
     void click(String selector) {
         browser.evaluate("document.querySelector(`" + selector + "`).click()");
     }
