@@ -138,7 +138,9 @@ function restore(run) {
     const line = (...how) => command(plugin(namespace, 'restore', name, indexNames(shown.index).join(), ...from, ...how));
     const source = isChosen ? 'this snapshot' : 'its newest snapshot';
     const obstacle = (run.hasStream && 'A data stream') || (run.uncounted?.length > 0 && 'An index that was not counted');
-    const renamed = obstacle ? `Restore from ${source} under another name. ${obstacle} cannot be replaced` : 'Or restore under another name';
+    const renamed = obstacle
+        ? `Restore from ${source} under another name. ${obstacle} cannot be replaced. If it is deleted, you can leave out --to`
+        : 'Or restore under another name';
     return h('dl', {class: 'commands restore'},
         !obstacle && h('div', {},
             h('dt', {}, `Restore from ${source}. An existing index is replaced, and kept as a copy. It refuses writes meanwhile`), h('dd', {}, line('--replace'))),

@@ -66,7 +66,7 @@ const FACTS = {
     ElasticCluster: found => ({
         Health: health(found),
         Nodes: nodes(found),
-        Version: found.status?.version === found.spec.version ? found.spec.version : `${found.status?.version ?? 'none'}, to be ${found.spec.version}`,
+        Version: found.status?.version === found.spec.version ? found.spec.version : `${found.status?.version ?? 'unknown'}, to be ${found.spec.version}`,
         Deleted: ago(found.metadata.deletionTimestamp),
         'Cluster UUID': found.status?.clusterUUID,
     }),
