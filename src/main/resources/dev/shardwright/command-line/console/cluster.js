@@ -8,7 +8,7 @@ import {Said} from './messages.js';
 import {nodeTable} from './nodes.js';
 import {badge, conditions, link, place, proof, refusals, section, stateOf, table} from './parts.js';
 import {repositoriesOf, runsOf, schedulesOf} from './runs.js';
-import {condition, isServing, nextRun, sorted} from './state.js';
+import {condition, isRunning, isServing, nextRun, sorted} from './state.js';
 import {DAY, ago, date, number} from './text.js';
 import {timeline} from './timeline.js';
 import {otherConcerns, runningWork, verdictOf} from './verdict.js';
@@ -65,7 +65,7 @@ function backups(cluster, stored) {
 /** Only those that can work now. */
 function commands(cluster, stored) {
     const {namespace, name} = cluster.metadata;
-    const repositories = isServing(cluster) ? repositoriesOf(cluster, stored.snapshotrepositories) : [];
+    const repositories = isRunning(cluster) ? repositoriesOf(cluster, stored.snapshotrepositories) : [];
     const all = [
         ['Explain its state', 'why', name],
         ...backupCommands(cluster, stored),

@@ -90,8 +90,11 @@ export const isUnwatched = ({status}) => isOperatorDown && !status?.finishedAt;
 /** The word for a spec that holds the work of the operator. A problem of the resource must not hide it. */
 export const hold = ({spec}) => (spec.suspend ? 'Suspended' : spec.paused && 'Paused');
 
+/** Whether the cluster is meant to run, and has answered the last request of the operator. */
+export const isRunning = ({spec, status}) => !spec.hibernate && ['green', 'yellow', 'red'].includes(status?.health);
+
 /** Whether the operator can take and restore snapshots on this cluster now. */
-export const isServing = cluster => !isOperatorDown && !cluster.spec.hibernate && ['green', 'yellow', 'red'].includes(cluster.status?.health)
+export const isServing = cluster => !isOperatorDown && isRunning(cluster)
     && !['NotFormed', 'Recovering', 'Standby'].includes(condition(cluster, 'Ready')?.reason);
 
 /** The verdict in the status of a cluster, unless the plugin does not trust it. */

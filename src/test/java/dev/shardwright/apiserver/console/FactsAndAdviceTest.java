@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** No state hides another, nothing unknown is shown as a fact, and advice fits the state. */
 class FactsAndAdviceTest extends InBrowser {
     private static final String FORMED = "Bootstrapped True Formed";
-    private static final String RUNNING = "health: green, nodes: 1/1, " + conditions(FORMED, "Ready True AllNodesReady");
+    private static final String RUNNING =
+            "health: green, nodes: 1/1, " + conditions(FORMED, "Ready True AllNodesReady");
 
     private String namespace;
 
@@ -32,15 +33,29 @@ class FactsAndAdviceTest extends InBrowser {
     void aFailedRunDoesNotHideThatItsScheduleIsSuspended(@TempDir Path folder) throws IOException {
         cluster("es", "", RUNNING);
         repository("backups", "es", "Ready True Verified");
-        schedule("failed", "backups", "suspend: true,", conditions("Ready True Suspended", "Protected False LastRunFailed"));
-        schedule("stalled", "backups", "suspend: true,", conditions("Ready False InvalidSpec", "Stalled True InvalidSpec"));
-        schedule("fine", "backups", "suspend: true,", conditions("Ready True Suspended", "Protected True LastRunSucceeded"));
+        schedule(
+                "failed",
+                "backups",
+                "suspend: true,",
+                conditions("Ready True Suspended", "Protected False LastRunFailed"));
+        schedule(
+                "stalled",
+                "backups",
+                "suspend: true,",
+                conditions("Ready False InvalidSpec", "Stalled True InvalidSpec"));
+        schedule(
+                "fine",
+                "backups",
+                "suspend: true,",
+                conditions("Ready True Suspended", "Protected True LastRunSucceeded"));
         schedule("active", "backups", "", conditions("Ready True Scheduled", "Protected False LastRunFailed"));
         open("es");
 
         for (String view : List.of("elasticclusters/" + namespace + "/es", "backups")) {
             go(view, "stalled");
-            assertThat(row(namespace + "/failed")).contains("Suspended", "Last run failed").doesNotContain("in 19 min");
+            assertThat(row(namespace + "/failed"))
+                    .contains("Suspended", "Last run failed")
+                    .doesNotContain("in 19 min");
             assertThat(row(namespace + "/stalled")).contains("Suspended", "Invalid spec");
             assertThat(row(namespace + "/fine")).containsOnlyOnce("Suspended");
             assertThat(row(namespace + "/active")).contains("in 19 min").doesNotContain("Suspended");
@@ -141,7 +156,8 @@ class FactsAndAdviceTest extends InBrowser {
         schedule("nightly", "first", "", conditions("Ready True Scheduled"));
         open("es");
 
-        List<String> backups = offered().stream().filter(line -> line.startsWith("backup")).toList();
+        List<String> backups =
+                offered().stream().filter(line -> line.startsWith("backup")).toList();
         assertThat(backups)
                 .containsExactlyInAnyOrder(
                         "backup es --schedule hourly", "backup es --schedule nightly", "backup es --repository second");
@@ -168,7 +184,7 @@ class FactsAndAdviceTest extends InBrowser {
         assertThat(verbsOf("paused")).containsExactly("why", "backup", "snapshots", "resume");
         assertThat(verbsOf("both")).containsExactly("why", "resume");
         assertThat(verbsOf("forming")).containsExactly("why");
-        assertThat(verbsOf("standby")).containsExactly("why", "stop");
+        assertThat(verbsOf("standby")).containsExactly("why", "snapshots", "stop");
     }
 
     @Test
@@ -250,10 +266,15 @@ class FactsAndAdviceTest extends InBrowser {
         repository("backups", "es", "Ready True Verified");
         schedule("nightly", "backups", "", conditions("Ready True Scheduled"));
         String spec = "repositoryRef: {name: backups}";
-        create("Snapshot", "done", spec, "finishedAt: '2026-03-12T09:00:00Z', " + conditions("Succeeded True Completed"));
+        create(
+                "Snapshot",
+                "done",
+                spec,
+                "finishedAt: '2026-03-12T09:00:00Z', " + conditions("Succeeded True Completed"));
         create("Snapshot", "open", spec, "percent: 40, " + conditions("Succeeded Unknown Running"));
         // This user sees only the Lease of this test.
-        SERVER.kubectl("create", "rolebinding", "carol", "-n", namespace, "--clusterrole=cluster-admin", "--user=carol");
+        SERVER.kubectl(
+                "create", "rolebinding", "carol", "-n", namespace, "--clusterrole=cluster-admin", "--user=carol");
         SERVER.awaitRight("carol", "list", ElasticCluster.class, namespace);
         Fleet.operatorSeenAt(namespace, Instant.now().minus(Duration.ofHours(3)));
         browser.open(console("es", "-n", namespace, "--as=carol"));
@@ -261,7 +282,7 @@ class FactsAndAdviceTest extends InBrowser {
 
         assertThat(text(".top")).contains("unknown", "last seen 1/1").doesNotContain("green");
         assertThat(each(".plan .icon.good", "e.tagName")).isEmpty();
-        assertThat(offered()).singleElement().asString().startsWith("why");
+        assertThat(offered()).containsExactly("why es", "snapshots backups");
         pictures("no-operator-cluster");
 
         go("backups", "Repositories");
@@ -310,7 +331,8 @@ class FactsAndAdviceTest extends InBrowser {
         create(
                 "ElasticCluster",
                 name,
-                spec + " version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]",
+                spec
+                        + " version: 9.5.3, nodePools: [{name: a, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]",
                 "verdict: {state: Healthy, cause: all is well}, " + status);
     }
 
@@ -344,7 +366,9 @@ class FactsAndAdviceTest extends InBrowser {
     private static String conditions(String... conditions) {
         return Stream.of(conditions)
                 .map(condition -> (Object[]) condition.split(" ", 3))
-                .map("{type: %s, status: '%s', reason: %s, message: its message, lastTransitionTime: '2026-03-12T08:00:00Z'}"::formatted)
+                .map(
+                        "{type: %s, status: '%s', reason: %s, message: its message, lastTransitionTime: '2026-03-12T08:00:00Z'}"
+                                ::formatted)
                 .collect(Collectors.joining(", ", "conditions: [", "]"));
     }
 }
