@@ -478,8 +478,8 @@ spec:
                           \ Absent if an earlier release has written it."
                         type: string
                       text:
-                        description: The command as the messages of this status write
-                          it. Absent in a refusal.
+                        description: 'The command as the messages of this status write
+                          it. '
                         type: string
                     type: object
                   type: array

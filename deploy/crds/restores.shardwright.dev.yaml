@@ -523,6 +523,27 @@ spec:
                     message:
                       description: "What is not managed, and what goes on."
                       type: string
+                    remedies:
+                      description: "The steps of resume. Absent for an external cluster,\
+                        \ and if they are too long for a message."
+                      items:
+                        properties:
+                          command:
+                            description: "The command, as a list of words without\
+                              \ quotes."
+                            items:
+                              type: string
+                            type: array
+                          description:
+                            description: "What the command does, and what that costs.\
+                              \ Absent if an earlier release has written it."
+                            type: string
+                          text:
+                            description: 'The command as the messages of this status
+                              write it. '
+                            type: string
+                        type: object
+                      type: array
                     resume:
                       description: "The command that resumes all of it. A lifecycle\
                         \ can then delete old indices at once. For an external cluster,\
@@ -633,8 +654,8 @@ spec:
                               \ Absent if an earlier release has written it."
                             type: string
                           text:
-                            description: The command as the messages of this status
-                              write it. Absent in a refusal.
+                            description: 'The command as the messages of this status
+                              write it. '
                             type: string
                         type: object
                       type: array
@@ -654,8 +675,8 @@ spec:
                           \ Absent if an earlier release has written it."
                         type: string
                       text:
-                        description: The command as the messages of this status write
-                          it. Absent in a refusal.
+                        description: 'The command as the messages of this status write
+                          it. '
                         type: string
                     type: object
                   type: array

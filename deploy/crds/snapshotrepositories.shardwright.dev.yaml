@@ -834,6 +834,26 @@ spec:
                             type: string
                         type: object
                       type: array
+                    remedies:
+                      description: The commands in message and action.
+                      items:
+                        properties:
+                          command:
+                            description: "The command, as a list of words without\
+                              \ quotes."
+                            items:
+                              type: string
+                            type: array
+                          description:
+                            description: "What the command does, and what that costs.\
+                              \ Absent if an earlier release has written it."
+                            type: string
+                          text:
+                            description: 'The command as the messages of this status
+                              write it. '
+                            type: string
+                        type: object
+                      type: array
                     repository:
                       description: The SnapshotRepository from which the recovery
                         would restore.
@@ -981,8 +1001,8 @@ spec:
                           \ Absent if an earlier release has written it."
                         type: string
                       text:
-                        description: The command as the messages of this status write
-                          it. Absent in a refusal.
+                        description: 'The command as the messages of this status write
+                          it. '
                         type: string
                     type: object
                   type: array

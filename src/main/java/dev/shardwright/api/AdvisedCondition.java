@@ -53,8 +53,7 @@ public final class AdvisedCondition extends Condition {
     public static List<Remedy> remedies(List<Condition> conditions, List<Remedy> offered, Stream<String> texts) {
         return Stream.concat(
                         conditions.stream().flatMap(condition -> remediesOf(condition).stream()),
-                        texts.flatMap(Stream::ofNullable).flatMap(text -> Copies.of(offered).stream()
-                                .filter(remedy -> remedy.text() != null && text.contains(remedy.text()))))
+                        Remedy.shownIn(texts, Copies.of(offered)).stream())
                 .distinct()
                 .toList();
     }

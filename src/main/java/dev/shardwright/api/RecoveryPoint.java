@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a recovery would bring back if the cluster were lost now. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -63,13 +64,17 @@ public record RecoveryPoint(
 
         @JsonPropertyDescription(
                 "true if the next run of a schedule ends the outcome Stops or StartsEmpty. No alert fires then.")
-        Boolean untilNextRun) {
+        Boolean untilNextRun,
+
+        @JsonPropertyDescription("The commands in message and action.")
+        List<Remedy> remedies) {
 
     public static final String ALL = "*";
 
     public RecoveryPoint {
         poolSizes = Copies.of(poolSizes);
         kept = Copies.of(kept);
+        remedies = Remedy.shownIn(Stream.of(message, action), Copies.of(remedies));
     }
 
     /** Whether a user must do something, and not only wait for the next run. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One way out of a problem. Clients show it, and quote its words for their shell. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -15,7 +16,7 @@ public record Remedy(
         @JsonPropertyDescription("The command, as a list of words without quotes.")
         List<String> command,
 
-        @JsonPropertyDescription("The command as the messages of this status write it. Absent in a refusal.")
+        @JsonPropertyDescription("The command as the messages of this status write it. ")
         String text) {
 
     public Remedy {
@@ -37,6 +38,15 @@ public record Remedy(
                 .filter(remedy -> remedy.positionIn(message) >= 0)
                 .distinct()
                 .sorted(Comparator.comparingInt(remedy -> remedy.positionIn(message)))
+                .toList();
+    }
+
+    /** Those of these remedies whose command is in one of these fields of a status. Each field can be null. */
+    public static List<Remedy> shownIn(Stream<String> fields, List<Remedy> remedies) {
+        return fields.flatMap(Stream::ofNullable)
+                .flatMap(
+                        field -> remedies.stream().filter(remedy -> remedy.text != null && field.contains(remedy.text)))
+                .distinct()
                 .toList();
     }
 

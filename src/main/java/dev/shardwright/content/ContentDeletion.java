@@ -137,6 +137,8 @@ final class ContentDeletion implements Workflow<ClusterContentStatus> {
     @Override
     public ClusterContentStatus waiting(WaitingException why) {
         return new ContentStatusFactory(run.resource(), run.now())
-                .waiting(why.reason(), "the deletion waits for at most five minutes: " + why.getMessage());
+                .waiting(
+                        why.reason(),
+                        why.explanation().withCause("the deletion waits for at most five minutes: "::concat));
     }
 }

@@ -218,7 +218,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
     public ClusterContentStatus waiting(WaitingException why) {
         return why.reason() == ContentReason.NameTaken
                 ? report().refused(ContentReason.NameTaken, why.getMessage())
-                : report().waiting(why.reason(), why.getMessage());
+                : report().waiting(why.reason(), why.explanation());
     }
 
     private ClusterContentSpec spec() {

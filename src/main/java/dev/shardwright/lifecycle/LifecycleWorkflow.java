@@ -489,7 +489,7 @@ final class LifecycleWorkflow implements Workflow<IndexLifecycleStatus> {
 
     @Override
     public IndexLifecycleStatus waiting(WaitingException why) {
-        return report().waiting(why.reason(), why.getMessage());
+        return report().waiting(why.reason(), why.explanation());
     }
 
     private LifecycleStatusFactory report() {

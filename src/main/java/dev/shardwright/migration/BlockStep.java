@@ -1,6 +1,7 @@
 package dev.shardwright.migration;
 
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
@@ -29,8 +30,9 @@ final class BlockStep {
     void blockWrites() {
         SourceIndices source = context.source();
         context.requireNoStreams(source);
-        if (context.reopens(MigrationReason.IndexClosed, source.closedMessage())
-                || context.reopens(MigrationReason.WarmIndices, source.warmMessage(true))) {
+        if (context.reopens(MigrationReason.IndexClosed, source.closedMessage().map(Message::of))
+                || context.reopens(
+                        MigrationReason.WarmIndices, source.warmMessage(true).map(Message::of))) {
             return;
         }
         if (!source.writable().isEmpty()) {

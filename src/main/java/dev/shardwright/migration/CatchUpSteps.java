@@ -3,6 +3,7 @@ package dev.shardwright.migration;
 import dev.shardwright.api.snapshot.CatchUpStatus;
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.CatchUp;
@@ -47,7 +48,7 @@ final class CatchUpSteps {
             return;
         }
         context.aliases().deleteReplaced(source, context::created);
-        Optional<String> conflict = context.aliases().conflict(source, context.created());
+        Optional<Message> conflict = context.aliases().conflict(source, context.created());
         if (conflict.isPresent()) {
             throw new WaitingException(MigrationReason.AliasConflict, conflict.get());
         }

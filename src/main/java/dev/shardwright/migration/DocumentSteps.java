@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
@@ -94,7 +95,7 @@ final class DocumentSteps {
                     ? ""
                     : ". These indices stay empty until writes are blocked: " + ShortList.of(later);
         }
-        context.next(context.report().copied(MigrationReason.Verified, result, documents));
+        context.next(context.report().copied(MigrationReason.Verified, Message.of(result), documents));
     }
 
     /**
@@ -168,7 +169,7 @@ final class DocumentSteps {
                         MigrationReason.Waiting,
                         lost.text() + ". To copy now, delete each of these on the target. Otherwise, setting"
                                 + " spec.cutover.move to Proceed deletes and copies them before writes are blocked");
-        context.write(context.report().waitingToCopyAgain(lost.text(), wait.reason(), wait.getMessage()));
+        context.write(context.report().waitingToCopyAgain(lost.text(), wait.reason(), wait.explanation()));
         throw wait;
     }
 
@@ -198,12 +199,12 @@ final class DocumentSteps {
         }
         DocumentCopy copy = context.documents();
         SourceIndices source = context.source();
-        Optional<String> obstacle = context.target().prepare(source);
+        Optional<Message> obstacle = context.target().prepare(source);
         if (obstacle.isPresent()) {
             context.next(context.report().reopening(MigrationReason.TargetNotPrepared, obstacle.get()));
             return;
         }
-        Optional<String> conflict =
+        Optional<Message> conflict =
                 context.aliases().conflict(source, Set.copyOf(copy.copies().values()));
         if (conflict.isPresent()) {
             context.next(context.report().reopening(MigrationReason.AliasConflict, conflict.get()));
@@ -303,7 +304,7 @@ final class DocumentSteps {
             if (task != Task.Finish || !MigrationReason.CannotCopy.equals(e.reason())) {
                 throw e;
             }
-            context.next(context.report().reopening(e.reason(), e.getMessage()));
+            context.next(context.report().reopening(e.reason(), e.explanation()));
             return false;
         }
     }
@@ -349,7 +350,7 @@ final class DocumentSteps {
             answer(progress.problem().get(), task);
             return false;
         }
-        Optional<String> trouble = copy.trouble(context.now());
+        Optional<Message> trouble = copy.trouble(context.now());
         throw trouble.isPresent()
                 ? new WaitingException(MigrationReason.JobNotRunning, trouble.get())
                 : new WaitingException(running(), progress.text());
@@ -361,7 +362,7 @@ final class DocumentSteps {
         if (report.state() == CopyReport.State.Waiting) {
             throw new WaitingException(
                     MigrationReason.JobNotRunning,
-                    context.documents().trouble(context.now()).orElse(problem));
+                    context.documents().trouble(context.now()).orElse(Message.of(problem)));
         }
         if (report.state() == CopyReport.State.Outdated
                 || context.documents().outdatedIndex().isPresent()) {

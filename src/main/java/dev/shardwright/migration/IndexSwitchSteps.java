@@ -3,6 +3,7 @@ package dev.shardwright.migration;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.migration.documents.IndexSwitch;
 import java.time.Duration;
@@ -95,7 +96,7 @@ final class IndexSwitchSteps {
 
     void finish() {
         context.indexSwitch().finish();
-        context.write(context.report().switched(""));
+        context.write(context.report().switched(Message.NONE));
     }
 
     /** Before a deletion: a switch that has begun is finished. Returns whether the aliases are on the new index. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.ReplacedIndexRule;
@@ -37,9 +38,9 @@ record MigrationAliases(MigrationContext context) {
      *
      * @param own the indices of the target that this Migration has created
      */
-    Optional<String> conflict(SourceIndices source, Set<String> own) {
+    Optional<Message> conflict(SourceIndices source, Set<String> own) {
         if (context.spec().replacesIndex()) {
-            return context.indexSwitch().obstacle();
+            return context.indexSwitch().obstacle().map(Message::of);
         }
         CopiedAliasesRule rule = rule(source);
         return Stream.concat(rule.conflicts(own).stream(), rule.cutoverConflicts().stream())

@@ -12,6 +12,7 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
@@ -108,7 +109,7 @@ final class MigrationContext {
             throw new WaitingException(MigrationReason.InvalidSpec, problem.get());
         }
         Optional<Service> service = references.service(migration());
-        Optional<String> conflict = traffic().conflict(service, references.otherOwner(migration(), service));
+        Optional<Message> conflict = traffic().conflict(service, references.otherOwner(migration(), service));
         if (conflict.isPresent()) {
             throw new WaitingException(MigrationReason.ServiceTaken, conflict.get());
         }
@@ -198,7 +199,7 @@ final class MigrationContext {
     }
 
     /** Interrupts the cutover if there is an obstacle. */
-    boolean reopens(Reason reason, Optional<String> obstacle) {
+    boolean reopens(Reason reason, Optional<Message> obstacle) {
         obstacle.ifPresent(why -> next(report().reopening(reason, why)));
         return obstacle.isPresent();
     }
@@ -206,11 +207,11 @@ final class MigrationContext {
     /** The status for a wait. What a dry run finds is the report that the user has asked for, and no cause for an alert. */
     MigrationStatus waiting(WaitingException why) {
         if (phase() == null && spec().onlyChecks()) {
-            return report().waiting(MigrationReason.DryRun, why.getMessage());
+            return report().waiting(MigrationReason.DryRun, why.explanation());
         }
         return HibernationRule.cause(why.reason(), migration(), links())
-                .map(cause -> report().waiting(cause.reason(), cause.message()))
-                .orElseGet(() -> report().waiting(why.reason(), why.getMessage()));
+                .map(cause -> report().waiting(cause.reason(), cause.explanation()))
+                .orElseGet(() -> report().waiting(why.reason(), why.explanation()));
     }
 
     MigrationStatusFactory report() {
@@ -264,7 +265,7 @@ final class MigrationContext {
     }
 
     /** Starts the lifecycle policies, with all else that the copies get after the switch. Returns the end of the result. */
-    String startPolicies() {
+    Message startPolicies() {
         return spec().copiesDocuments()
                 ? documents().handOver().afterSwitch(now(), policies()::start)
                 : policies().start();

@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
@@ -89,7 +90,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            String remark = context.startPolicies();
+            String remark = context.startPolicies().text();
             if (!remark.isEmpty()) {
                 references.warn(deleted, BackupEventReason.LeftBehind, "the Migration is deleted" + remark);
             }
@@ -117,7 +118,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             }
             run.write(report().rollingBack(
                             MigrationReason.Deleted,
-                            "the Migration is being deleted, and the application uses the source"));
+                            Message.of("the Migration is being deleted, and the application uses the source")));
         }
         RollBackSteps steps = new RollBackSteps(context);
         steps.openSource();
@@ -212,7 +213,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
 
     @Override
     public MigrationStatus waiting(WaitingException why) {
-        return report().waiting(why.reason(), why.getMessage());
+        return report().waiting(why.reason(), why.explanation());
     }
 
     private MigrationStatusFactory report() {

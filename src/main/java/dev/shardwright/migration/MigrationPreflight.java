@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks all that can be known before the first change. It only reads, so a dry run does nothing else. A check that gets
@@ -67,10 +69,10 @@ final class MigrationPreflight {
         if (spec.onlyChecks()) {
             throw stop(
                     MigrationReason.DryRun,
-                    "remove spec.dryRun to start. No obstacle was found for "
+                    Message.of("remove spec.dryRun to start. No obstacle was found for "
                             + Plural.of(both.orElseThrow().indices().indices().size(), "index", "indices")
                             + " (" + ShortList.of(both.orElseThrow().selection().names(), 5)
-                            + "), and nothing was changed" + LeftBehindRule.summary(leftBehind));
+                            + "), and nothing was changed" + LeftBehindRule.summary(leftBehind)));
         }
         return withFindings(context.report().started());
     }
@@ -128,12 +130,14 @@ final class MigrationPreflight {
      */
     private void checkAliases(SourceIndices source) {
         CopiedAliasesRule rule = context.aliases().rule(source);
-        List<String> conflicts = rule.conflicts(Set.of());
-        List<String> obstacles = spec.cutover() == null ? rule.takenNames() : conflicts;
-        findings.obstacles(MigrationReason.AliasConflict, obstacles);
-        findings.obstacles(MigrationReason.AliasConflict, rule.cutoverConflicts());
-        findings.remarks(
-                conflicts.stream().filter(text -> !obstacles.contains(text)).toList());
+        List<Message> conflicts = rule.conflicts(Set.of());
+        List<Message> obstacles = spec.cutover() == null ? rule.takenNames() : conflicts;
+        Stream.concat(obstacles.stream(), rule.cutoverConflicts().stream())
+                .forEach(conflict -> findings.obstacle(MigrationReason.AliasConflict, conflict));
+        findings.remarks(conflicts.stream()
+                .filter(conflict -> !obstacles.contains(conflict))
+                .map(Message::text)
+                .toList());
         findings.remarks(rule.remarks());
     }
 
@@ -143,7 +147,9 @@ final class MigrationPreflight {
         List<String> ofNodes = needs.nodeProblems(plan);
         unresolved = plan.problems().keySet().stream().map(Definition::toString).toList();
         if (!unresolved.isEmpty() || !ofNodes.isEmpty()) {
-            findings.obstacle(MigrationReason.TargetNotPrepared, TargetPreparation.message(plan.problems(), ofNodes));
+            findings.obstacle(
+                    MigrationReason.TargetNotPrepared,
+                    Message.stored(TargetPreparation.message(plan.problems(), ofNodes), plan.remedies()));
         }
         if (!plan.missing().isEmpty()) {
             findings.remark("the Migration creates on the target: "
@@ -207,12 +213,12 @@ final class MigrationPreflight {
         try {
             return Optional.of(request.get());
         } catch (WaitingException e) {
-            findings.obstacle(e.reason(), e.getMessage());
+            findings.obstacle(e.reason(), e.explanation());
             return Optional.empty();
         }
     }
 
-    private WaitingException stop(Reason reason, String message) {
+    private WaitingException stop(Reason reason, Message message) {
         WaitingException why = new WaitingException(reason, message);
         context.write(withFindings(context.waiting(why)));
         return why;

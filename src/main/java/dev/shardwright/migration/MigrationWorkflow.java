@@ -83,7 +83,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
             try {
                 step();
             } catch (FailedException e) {
-                context.write(context.report().rollingBack(e.reason(), e.getMessage()));
+                context.write(context.report().rollingBack(e.reason(), e.explanation()));
             } catch (MigrationContext.OutOfTimeException e) {
                 context.write(context.report().outOfTime());
             }

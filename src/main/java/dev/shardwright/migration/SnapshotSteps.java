@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.migration.access.SourceIndices;
@@ -50,7 +51,7 @@ final class SnapshotSteps {
 
     void restoreFirstSnapshot() {
         Restore restore = context.round().restore();
-        String remark = "";
+        Message remark = Message.NONE;
         if (context.spec().cutover() == null) {
             if (context.target().hasWorkAfterCopy()) {
                 context.target().require(context.source());

@@ -4,6 +4,7 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.access.SourceIndices;
@@ -72,7 +73,7 @@ final class SwitchSteps {
         context.write(
                 hasMore
                         ? context.report().at(Phase.StartingPolicies)
-                        : context.report().switched(""));
+                        : context.report().switched(Message.NONE));
     }
 
     /** Prepares the target if an earlier release has reached the switch without a check of it. */
@@ -82,7 +83,7 @@ final class SwitchSteps {
         context.write(context.status().toBuilder()
                 .pendingPolicies(context.policies().pending(source))
                 .build());
-        Optional<String> obstacle = context.target().prepare(source);
+        Optional<Message> obstacle = context.target().prepare(source);
         if (obstacle.isPresent()) {
             throw new FailedException(MigrationReason.TargetNotPrepared, obstacle.get());
         }
@@ -100,7 +101,7 @@ final class SwitchSteps {
                     MigrationReason.SourceChanges,
                     "the aliases of index " + changed.get() + " changed before the switch");
         }
-        Optional<String> conflict = context.aliases().conflict(source, Set.of());
+        Optional<Message> conflict = context.aliases().conflict(source, Set.of());
         if (conflict.isPresent()) {
             throw new FailedException(MigrationReason.AliasConflict, conflict.get());
         }
@@ -132,7 +133,7 @@ final class SwitchSteps {
     void startPolicies() {
         context.markLater();
         context.mark(MigrationMark.State.Succeeded, context.clusters().target());
-        String remark = context.startPolicies();
+        Message remark = context.startPolicies();
         context.write(context.report().switched(remark));
     }
 }

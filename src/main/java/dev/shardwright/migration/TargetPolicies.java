@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
@@ -113,10 +114,10 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
      *
      * @return the end of the message of the result
      */
-    String start() {
+    Message start() {
         Optional<Set<String>> policies = policiesOfTarget();
         if (policies.isEmpty()) {
-            return "";
+            return Message.NONE;
         }
         List<PendingPolicy> pending = migration.getStatus().pendingPolicies();
         Accepted<PendingPolicy> accepted =
@@ -128,7 +129,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         if (!migration.getSpec().copiesDocuments()) {
             resume(wanted.keySet(), policies.get(), migration.getStatus().switchedAt());
         }
-        return accepted.remark() + lacking(accepted.own(), policies.get());
+        return lacking(accepted.own(), policies.get()).withCause(accepted.remark()::concat);
     }
 
     /**
@@ -136,7 +137,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
      *
      * @return the end of the message of the result
      */
-    String goOnAfter(Restore restore) {
+    Message goOnAfter(Restore restore) {
         IndexRenaming renamed = renamed();
         Map<String, List<String>> byPolicy = new TreeMap<>();
         copied().forEach((index, policy) ->
@@ -144,7 +145,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         byPolicy.remove("");
         Optional<Set<String>> policies = byPolicy.isEmpty() ? Optional.empty() : policiesOfTarget();
         if (policies.isEmpty()) {
-            return "";
+            return Message.NONE;
         }
         resume(
                 byPolicy.values().stream().flatMap(List::stream).collect(Collectors.toSet()),
@@ -171,19 +172,21 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
      * The end of a message about skipped policies that the target lacks. Their indices have their names, so they need
      * nothing else.
      */
-    private String lacking(List<PendingPolicy> named, Set<String> policies) {
+    private Message lacking(List<PendingPolicy> named, Set<String> policies) {
         List<PendingPolicy> lacking = named.stream()
                 .filter(policy -> !policies.contains(policy.name()))
                 .toList();
         return lacking.isEmpty()
-                ? ""
-                : ". The target lacks these lifecycle policies, so their indices neither roll over nor expire until you"
-                        + " create them there: " + list(lacking) + ". With the policy in a file, that is: "
-                        + creation(lacking.getFirst().name());
-    }
-
-    private String creation(String policy) {
-        return TargetRequest.withFile(migration, "PUT", "/_ilm/policy/" + UrlText.of(policy), "policy.json");
+                ? Message.NONE
+                : Message.of(
+                                ". The target lacks these lifecycle policies, so their indices neither roll over nor expire until you create them there: "
+                                        + list(lacking))
+                        .followedBy(TargetRequest.of(
+                                migration,
+                                "With the policy in a file, that is",
+                                "PUT",
+                                "/_ilm/policy/" + UrlText.of(lacking.getFirst().name()),
+                                "@policy.json"));
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.WorkflowRun;
@@ -76,7 +77,7 @@ record TargetPreparation(
 
     /** Prepares the target, and lets the workflow wait until it has what the indices need. */
     void require(SourceIndices source) {
-        Optional<String> obstacle = prepare(source);
+        Optional<Message> obstacle = prepare(source);
         if (obstacle.isPresent()) {
             throw new WaitingException(MigrationReason.TargetNotPrepared, obstacle.get());
         }
@@ -86,7 +87,7 @@ record TargetPreparation(
      * Creates what the target lacks. Returns what the user must correct; empty if the target now has what the indices
      * need.
      */
-    Optional<String> prepare(SourceIndices source) {
+    Optional<Message> prepare(SourceIndices source) {
         Migration migration = run.resource();
         if (migration.getSpec().replacesIndex()) {
             return Optional.empty();
@@ -102,7 +103,8 @@ record TargetPreparation(
         DefinitionPlan plan = needs.definitions();
         List<String> ofNodes = needs.nodeProblems(plan);
         if (!plan.problems().isEmpty() || !ofNodes.isEmpty()) {
-            return Optional.of(unresolved(recorded().copied(), plan.problems(), ofNodes));
+            return Optional.of(
+                    Message.stored(unresolved(recorded().copied(), plan.problems(), ofNodes), plan.remedies()));
         }
         Map<Definition, JsonNode> missing = new LinkedHashMap<>(plan.missing());
         if (migration.getSpec().cutover() == null
@@ -114,7 +116,7 @@ record TargetPreparation(
         return create(missing, missing.size() == plan.missing().size());
     }
 
-    private Optional<String> create(Map<Definition, JsonNode> missing, boolean isAll) {
+    private Optional<Message> create(Map<Definition, JsonNode> missing, boolean isAll) {
         Set<String> copied = new TreeSet<>(recorded().copied());
         List<String> names = missing.keySet().stream().map(Definition::toString).toList();
         // While the target refuses the same definition again and again, the status stays as it is.
@@ -126,13 +128,13 @@ record TargetPreparation(
             Outcome<Done> outcome =
                     clusters.target().ask(api -> api.definitionApi().createDefinition(next.getKey(), next.getValue()));
             if (outcome instanceof Outcome.Refused<Done>(var why)) {
-                return Optional.of(unresolved(
+                return Optional.of(Message.of(unresolved(
                         copied,
                         Map.of(
                                 next.getKey(),
                                 "is refused by the target (" + ErrorText.of(why) + "): correct the cause, or create"
                                         + " another version of it there and skip it"),
-                        List.of()));
+                        List.of())));
             }
             copied.add(next.getKey().toString());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
@@ -130,6 +131,9 @@ class CopyFromTest {
         assertThat(world.state()).startsWith("Ready=True Applied");
         assertThat(world.status().warnings().getFirst().message())
                 .endsWith("kubectl shardwright es es DELETE /goods-1 -n ns");
+        assertThat(world.status().remedies())
+                .extracting(Remedy::sentence)
+                .containsExactly("To delete it: kubectl shardwright es es DELETE /goods-1 -n ns");
         assertThat(declare(OLD, NEW)).isEmpty();
 
         world.content.deleteIndex("goods-1");
@@ -391,7 +395,7 @@ class CopyFromTest {
         declare(OLD.replace("keyword", "long"));
 
         assertThat(world.state())
-                .endsWith("kubectl get escontent first -o jsonpath='{.status.problems[0].edit}' -n ns");
+                .endsWith("kubectl get escontent first -o 'jsonpath={.status.problems[0].edit}' -n ns");
         assertThat(FakeContent.json(world.status().problems().getFirst().edit()))
                 .isEqualTo(FakeContent.json("""
                 goods-2:

@@ -165,7 +165,8 @@ class RestoredStreamAgeTest {
                 .startsWith("False AgeUnknown")
                 .contains(
                         "2024-03-01",
-                        "kubectl get eslife old -o yaml -n ns | kubectl replace --force --filename=- -n ns");
+                        "lifecycle.yaml (step 1 of 2): kubectl get eslife old -o yaml -n ns",
+                        "delete these indices at once (step 2 of 2): kubectl replace --force --filename=lifecycle.yaml -n ns");
 
         setStatus(null);
         world.runFor(HOURS);

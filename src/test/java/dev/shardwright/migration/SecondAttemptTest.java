@@ -2,6 +2,7 @@ package dev.shardwright.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus;
@@ -97,6 +98,9 @@ class SecondAttemptTest {
         migration.children.make(new ChildResources(addEarlier(Phase.Ended)).source());
         assertThat(migration.run(MINUTE).result()).isEqualTo("Unknown NameTaken");
         assertThat(migration.status().waitingFor()).contains("fs.location", "kubectl delete esmig first -n ns");
+        assertThat(migration.status().remedies())
+                .extracting(Remedy::text)
+                .containsExactly("kubectl delete esmig first -n ns");
         migration.children.repositories.clear();
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
     }

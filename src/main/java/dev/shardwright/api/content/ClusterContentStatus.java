@@ -10,6 +10,7 @@ import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What is applied, and what is not. */
 @JsonClassDescription("What is applied, and what is not. Set by the operator; do not edit.")
@@ -63,6 +64,9 @@ public record ClusterContentStatus(
         settings = Copies.of(settings);
         indices = Copies.of(indices);
         conditions = AdvisedCondition.all(conditions, remedies);
-        remedies = AdvisedCondition.remedies(conditions);
+        remedies = AdvisedCondition.remedies(
+                conditions,
+                remedies,
+                Stream.concat(problems.stream(), warnings.stream()).map(ContentFinding::message));
     }
 }

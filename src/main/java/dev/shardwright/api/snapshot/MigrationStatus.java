@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The progress of a migration. */
 @JsonClassDescription("The progress and the result. Set by the operator; do not edit.")
@@ -112,7 +113,7 @@ public record MigrationStatus(
         operationsAtSwitch = Copies.of(operationsAtSwitch);
         pendingPolicies = Copies.of(pendingPolicies);
         conditions = AdvisedCondition.all(conditions, remedies);
-        remedies = AdvisedCondition.remedies(conditions);
+        remedies = AdvisedCondition.remedies(conditions, remedies, Stream.of(waitingFor));
     }
 
     /** The result of the checks before the start. */

@@ -131,7 +131,7 @@ public record RestoreStatus(
         paused = Copies.of(paused);
         conditions = AdvisedCondition.all(conditions, remedies);
         remedies = AdvisedCondition.remedies(
-                conditions, remedies, Stream.ofNullable(lifecycles).map(Lifecycles::resume));
+                conditions, remedies, Stream.of(waitingFor, lifecycles == null ? null : lifecycles.resume()));
     }
 
     public static RestoreStatus none() {
@@ -173,7 +173,16 @@ public record RestoreStatus(
             @JsonPropertyDescription(
                     "The command that resumes all of it. A lifecycle can then delete old indices at once."
                             + " For an external cluster, the requests.")
-            String resume) {}
+            String resume,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            @JsonPropertyDescription(
+                    "The steps of resume. Absent for an external cluster, and if they are too long for a message.")
+            List<Remedy> remedies) {
+        public Lifecycles {
+            remedies = Copies.of(remedies);
+        }
+    }
 
     /**
      * An earlier snapshot with much more data than the chosen one. It is a sign that the chosen snapshot was taken

@@ -13,6 +13,7 @@ import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The observed state of a repository. */
 @JsonClassDescription("The observed state. Set by the operator; do not edit.")
@@ -98,6 +99,11 @@ public record SnapshotRepositoryStatus(
         ownRegistrations = ownRegistrations == null ? null : Copies.of(ownRegistrations);
         conditions = AdvisedCondition.all(conditions, remedies);
         remedies = AdvisedCondition.remedies(conditions);
+        if (recoveryPoint != null) {
+            remedies = Stream.concat(remedies.stream(), recoveryPoint.remedies().stream())
+                    .distinct()
+                    .toList();
+        }
     }
 
     /** A copy of this status with these digests of the operator's own registrations. */

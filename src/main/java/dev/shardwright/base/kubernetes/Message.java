@@ -1,9 +1,11 @@
 package dev.shardwright.base.kubernetes;
 
 import dev.shardwright.api.AdvisedCondition;
+import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Remedy;
 import dev.shardwright.base.util.ShortText;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
  * @param remedies the commands that help, from {@link Remedies}
  */
 public record Message(String cause, String advice, List<Remedy> remedies) {
+    /** Says nothing. Another message that it follows stays as it is. */
+    public static final Message NONE = of("");
+
     /** A cause is never shortened below this length, however long its advice is. */
     private static final int SHORTEST_CAUSE = 200;
 
@@ -64,12 +69,27 @@ public record Message(String cause, String advice, List<Remedy> remedies) {
         return new Message(cause.strip(), "", named);
     }
 
+    /** A text that quotes the status of a resource, with the remedies of that status which it names. */
+    public static Message quoting(String text, CustomResource<?, ? extends HasConditions> resource) {
+        return stored(
+                text,
+                resource.getStatus() == null ? List.of() : resource.getStatus().remedies());
+    }
+
     /** One message for several: all causes, then each advice and each remedy once. */
     public static Message join(String separator, Collection<Message> messages) {
         return new Message(
                 messages.stream().map(Message::cause).collect(Collectors.joining(separator)),
                 sentences(messages.stream().map(Message::advice).distinct()),
                 messages.stream().flatMap(message -> message.remedies.stream()).toList());
+    }
+
+    /** This message and the next one, part by part. */
+    public Message followedBy(Message next) {
+        return new Message(
+                sentences(Stream.of(cause, next.cause)),
+                sentences(Stream.of(advice, next.advice)),
+                Stream.concat(remedies.stream(), next.remedies.stream()).toList());
     }
 
     public Message withCause(UnaryOperator<String> change) {
@@ -86,6 +106,10 @@ public record Message(String cause, String advice, List<Remedy> remedies) {
                 cause,
                 advice,
                 Stream.concat(remedies.stream(), Stream.of(remedy)).toList());
+    }
+
+    public Message withoutRemedies() {
+        return of(cause, advice);
     }
 
     /** The cause, the advice, and each remedy as "description: command". */

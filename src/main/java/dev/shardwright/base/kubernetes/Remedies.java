@@ -1,5 +1,6 @@
 package dev.shardwright.base.kubernetes;
 
+import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Remedy;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -36,6 +37,30 @@ public record Remedies(String namespace, String cluster) {
     /** The command that lets the cluster of a SnapshotRepository write in the place of another one. */
     public static Remedy succession(HasMetadata repository, String description, String writer) {
         return patch(repository, description, "esrepo", "{\"succeeds\":\"" + writer + "\"}");
+    }
+
+    /**
+     * A request to Elasticsearch, as a message without a cause. The plugin does not reach an external cluster, so its request is an
+     * advice and no remedy.
+     *
+     * @param cluster null for an external one
+     * @param words the method, the path, and the body if there is one
+     */
+    public static Message request(String namespace, ClusterRef cluster, String description, String... words) {
+        return cluster == null
+                ? Message.of("", description + ": " + String.join(" ", words))
+                : Message.of("", new Remedies(namespace, cluster.name()).plugin(description, "es", words));
+    }
+
+    /** The command that lets an object be deleted, although its finalizer has work left. */
+    public static Remedy forcedDeletion(HasMetadata object, String description) {
+        return kubectl(
+                object,
+                description,
+                "annotate",
+                object.getFullResourceName(),
+                object.getMetadata().getName(),
+                Labels.FORCE_DELETE + "=true");
     }
 
     /** A command with exactly these words, for one that has no namespace. */

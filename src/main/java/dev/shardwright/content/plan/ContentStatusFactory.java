@@ -8,7 +8,8 @@ import dev.shardwright.api.content.ClusterContentStatusBuilder;
 import dev.shardwright.api.content.ContentChange;
 import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.api.content.ContentReason;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.base.util.ShortList;
@@ -67,7 +68,7 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
     }
 
     /** The status while it is not known what the cluster has. */
-    public ClusterContentStatus waiting(Reason reason, String message) {
+    public ClusterContentStatus waiting(Reason reason, Message message) {
         return with(before(), reason instanceof ConnectionReason link ? link.status() : "Unknown", reason, message);
     }
 
@@ -138,12 +139,19 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
         List<ObjectFinding> causesFirst = plan.problems().stream()
                 .sorted(Comparator.comparing(problem -> LAST.indexOf(problem.reason())))
                 .toList();
-        ContentFinding first = findings(plan.problems()).get(plan.problems().indexOf(causesFirst.getFirst()));
+        ObjectFinding first = causesFirst.getFirst();
+        Message message =
+                listed(plan.problems()).get(plan.problems().indexOf(first)).message();
         List<ObjectFinding> others = causesFirst.subList(1, causesFirst.size());
         String more = others.isEmpty()
                 ? ""
                 : ". See status.problems for " + names(others.stream().map(ObjectFinding::id));
-        return with(status, "False", causesFirst.getFirst().reason(), first.object() + ": " + first.message() + more);
+        return with(
+                status,
+                "False",
+                first.reason(),
+                message.withCause(
+                        cause -> name(first.id()) + ": " + (more.isEmpty() ? cause : ShortText.clause(cause) + more)));
     }
 
     /** The objects of these changes, for a message. */
@@ -176,6 +184,8 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                 .filter(declared::has)
                 .distinct()
                 .count();
+        List<Listed> problems = listed(plan.problems().stream().limit(LISTED).toList());
+        List<Listed> warnings = listed(plan.warnings().stream().limit(LISTED).toList());
         return before().declared(declared.size())
                 .applied(declared.size() - (int) open)
                 .changes(plan.changes().stream()
@@ -183,50 +193,66 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                         .distinct()
                         .limit(LISTED)
                         .toList())
-                .problems(findings(plan.problems().stream().limit(LISTED).toList()))
-                .warnings(findings(plan.warnings().stream().limit(LISTED).toList()));
+                .problems(findings(problems))
+                .warnings(findings(warnings))
+                .remedies(Stream.concat(problems.stream(), warnings.stream())
+                        .flatMap(one -> one.message().remedies().stream())
+                        .toList());
     }
 
-    private List<ContentFinding> findings(List<ObjectFinding> all) {
-        List<ContentFinding> findings = new ArrayList<>();
+    /** A finding with the message and the edit for which its list has room. */
+    private record Listed(ObjectFinding finding, Message message, String edit) {}
+
+    private static List<ContentFinding> findings(List<Listed> all) {
+        return all.stream()
+                .map(one -> new ContentFinding(
+                        name(one.finding().id()),
+                        one.finding().reason().name(),
+                        one.message().text(),
+                        one.edit()))
+                .toList();
+    }
+
+    private List<Listed> listed(List<ObjectFinding> all) {
+        List<Listed> listed = new ArrayList<>();
         int room = MOST_OF_ADVICE;
         for (ObjectFinding finding : all) {
-            String message = ShortText.of(finding.message(), LONGEST_MESSAGE);
-            String edit = finding.edit() != null && finding.edit().length() <= room && findings.size() < LISTED
+            Message message = Message.of(ShortText.of(finding.message(), LONGEST_MESSAGE));
+            String edit = finding.edit() != null && finding.edit().length() <= room && listed.size() < LISTED
                     ? finding.edit()
                     : null;
             if (edit != null) {
                 room -= edit.length();
-                message += ". To print that entry of spec.indices with the whole definition: "
-                        + ClusterCommands.kubectl(
-                                resource,
-                                "get escontent " + resource.getMetadata().getName() + " -o jsonpath='{.status.problems["
-                                        + findings.size() + "].edit}'");
+                message = message.withRemedy(Remedies.kubectl(
+                        resource,
+                        "To print that entry of spec.indices with the whole definition",
+                        "get",
+                        "escontent",
+                        resource.getMetadata().getName(),
+                        "-o",
+                        "jsonpath={.status.problems[" + listed.size() + "].edit}"));
             }
-            String request = finding.request() == null
-                    ? ""
-                    : ". " + finding.request().purpose() + ": "
-                            + command(finding.request().words());
-            if (request.length() <= room) {
-                room -= request.length();
-                message += request;
+            Message commands = commands(finding);
+            // A command is in its message, and twice in status.remedies.
+            int size = 3 * commands.text().length();
+            if (size <= room) {
+                room -= size;
+                message = message.followedBy(commands);
             }
-            findings.add(new ContentFinding(name(finding.id()), finding.reason().name(), message, edit));
+            listed.add(new Listed(finding, message, edit));
         }
-        return findings;
+        return listed;
     }
 
-    /**
-     * The command of the plugin that sends this request. For an external cluster, which the plugin does not reach, it
-     * is the plain request.
-     */
-    private String command(List<String> request) {
-        return resource.getSpec().clusterRef() == null
-                ? String.join(" ", request)
-                : new ClusterCommands(
-                                resource.getMetadata().getNamespace(),
-                                resource.getSpec().clusterName())
-                        .plugin("es", request.toArray(String[]::new));
+    private Message commands(ObjectFinding finding) {
+        Message commands = new Message("", "", finding.remedies());
+        return finding.request() == null
+                ? commands
+                : commands.followedBy(Remedies.request(
+                        resource.getMetadata().getNamespace(),
+                        resource.getSpec().clusterRef(),
+                        finding.request().purpose(),
+                        finding.request().words().toArray(String[]::new)));
     }
 
     private static String name(ObjectId id) {
@@ -246,6 +272,11 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
     }
 
     private ClusterContentStatus with(ClusterContentStatusBuilder status, String ready, Reason reason, String message) {
+        return with(status, ready, reason, Message.of(message));
+    }
+
+    private ClusterContentStatus with(
+            ClusterContentStatusBuilder status, String ready, Reason reason, Message message) {
         List<Condition> conditions =
                 StalledRule.with(resource, now, List.of(Conditions.of(resource, now, READY, ready, reason, message)));
         List<ContentFinding> ofPlan = status.build().warnings();
@@ -253,7 +284,7 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
                 .cluster(resource.getSpec().clusterName())
                 .warnings(Stream.concat(
                                 ofPlan.stream().filter(warning -> !WriteWarnings.isOne(warning)),
-                                findings(ofWrites.all()).stream())
+                                findings(listed(ofWrites.all())).stream())
                         .distinct()
                         .limit(LISTED)
                         .toList())

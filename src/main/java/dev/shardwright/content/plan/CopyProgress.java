@@ -7,7 +7,8 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.content.plan.objects.Decision;
@@ -44,8 +45,8 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
         MigrationStatus status = copy.getStatus();
         String name = copy.getMetadata().getName();
         if (result.getStatus().equals("False")) {
-            return cannotCopy(result.getMessage() + ". To try again, run "
-                    + ClusterCommands.kubectl(copy, "delete esmig " + name));
+            return cannotCopy(
+                    Message.of(result).withRemedy(Remedies.kubectl(copy, "To try again", "delete", "esmig", name)));
         }
         List<String> obstacles = status.phase() != null || status.checks() == null
                 ? List.of()
@@ -53,29 +54,47 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
         boolean isStalled = Conditions.isTrue(copy, "Stalled");
         if (!obstacles.isEmpty() && (isStalled || copy.getSpec().onlyChecks())) {
             StoredIndex old = indices.existing().get(source);
-            return cannotCopy(ShortText.clause(String.join(" ", obstacles)))
+            return cannotCopy(Message.join(
+                                    " ",
+                                    obstacles.stream()
+                                            .map(text -> Message.quoting(text, copy))
+                                            .toList())
+                            .withCause(ShortText::clause))
                     .withEdit(NewIndexEdit.of(id.name(), source, body, Optional.ofNullable(old)));
         }
         if (MigrationReason.BlockTooLong.isOf(result)) {
             int seconds = copy.getSpec().cutover().maxBlockSeconds();
-            return cannotCopy("The last changes were not copied within " + seconds
-                    + " s, so writes are not blocked now. To try again, with up to " + 2 * seconds + " s, run "
-                    + ClusterCommands.patch(copy, "esmig", "{\"cutover\":{\"maxBlockSeconds\":" + 2 * seconds + "}}"));
+            return cannotCopy(Message.of(
+                    "The last changes were not copied within " + seconds + " s, so writes are not blocked now",
+                    Remedies.patch(
+                            copy,
+                            "To try again, with writes blocked for up to " + 2 * seconds + " s",
+                            "esmig",
+                            "{\"cutover\":{\"maxBlockSeconds\":" + 2 * seconds + "}}")));
         }
         if (isStalled) {
-            return cannotCopy(ShortText.clause(result.getMessage()) + " (Migration " + name + ")");
+            return cannotCopy(
+                    Message.of(result).withCause(cause -> ShortText.clause(cause) + " (Migration " + name + ")"));
         }
         if (ConnectionReason.Unauthorized.isOf(result)) {
             return copying("waiting until the nodes have loaded the roles that the operator needs for it");
         }
-        return copying(copy.getSpec().onlyChecks() ? "the dry run has found no obstacle" : result.getMessage());
+        return copy.getSpec().onlyChecks() ? copying("the dry run has found no obstacle") : copying(Message.of(result));
     }
 
     private ObjectFinding copying(String step) {
-        return new ObjectFinding(id, ContentReason.Copying, "the copy from " + source + ": " + step);
+        return copying(Message.of(step));
     }
 
-    private ObjectFinding cannotCopy(String why) {
-        return new ObjectFinding(id, ContentReason.CannotCopy, "the application stays on " + source + ". " + why);
+    private ObjectFinding copying(Message step) {
+        return new ObjectFinding(
+                id, ContentReason.Copying, step.withCause(cause -> "the copy from " + source + ": " + cause));
+    }
+
+    private ObjectFinding cannotCopy(Message why) {
+        return new ObjectFinding(
+                id,
+                ContentReason.CannotCopy,
+                why.withCause(cause -> "the application stays on " + source + ". " + cause));
     }
 }

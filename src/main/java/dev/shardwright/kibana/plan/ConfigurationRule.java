@@ -127,6 +127,7 @@ final class ConfigurationRule {
 
     private KeysRule keys() {
         return KeysRule.decide(
+                view.kibana().getMetadata().getNamespace(),
                 view.keysSecret(),
                 spec.encryptionKeysSecretName() != null,
                 view.secrets().get(view.keysSecret()).map(NamedSecrets::text),

@@ -94,7 +94,15 @@ public record KibanaSpecCheck(Kibana kibana, Optional<ElasticVersion> cluster, O
         if (kibana.getSpec().encryptionKeysSecretName() != null || shared.equals(Optional.of(secret))) {
             return Optional.empty();
         }
-        return KeysRule.decide(secret, false, Optional.empty(), Optional.empty(), "", Optional.of(false), shared)
+        return KeysRule.decide(
+                                kibana.getMetadata().getNamespace(),
+                                secret,
+                                false,
+                                Optional.empty(),
+                                Optional.empty(),
+                                "",
+                                Optional.of(false),
+                                shared)
                         instanceof KeysRule.Stop(ResourceFinding why)
                 ? Optional.of(why)
                 : Optional.empty();

@@ -2,6 +2,7 @@ package dev.shardwright.lifecycle.plan;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.lifecycle.DeletedIndex;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
@@ -10,7 +11,8 @@ import dev.shardwright.api.lifecycle.IndexStep;
 import dev.shardwright.api.lifecycle.KeptIndex;
 import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.lifecycle.PlannedStep;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
@@ -35,11 +37,11 @@ public record LifecycleStatusFactory(IndexLifecycle resource, Instant now) {
 
     /** The status without a plan, for a resource that a user must correct, or has paused. */
     public IndexLifecycleStatus idle(String ready, Reason reason, String message) {
-        return with(before().current(), List.of(), List.of(), ready, reason, message);
+        return with(before().current(), List.of(), List.of(), ready, reason, Message.of(message));
     }
 
     /** The status while it is not known what must be done. */
-    public IndexLifecycleStatus waiting(Reason reason, String message) {
+    public IndexLifecycleStatus waiting(Reason reason, Message message) {
         String ready = reason instanceof ConnectionReason link ? link.status() : "Unknown";
         return with(before().current(), before().next(), before().kept(), ready, reason, message);
     }
@@ -92,7 +94,11 @@ public record LifecycleStatusFactory(IndexLifecycle resource, Instant now) {
     }
 
     /** The state of the condition Ready. */
-    private record State(String ready, LifecycleReason reason, String message) {}
+    private record State(String ready, LifecycleReason reason, Message message) {
+        State(String ready, LifecycleReason reason, String message) {
+            this(ready, reason, Message.of(message));
+        }
+    }
 
     private List<State> problems(LifecyclePlan plan) {
         List<State> problems = new ArrayList<>();
@@ -127,25 +133,41 @@ public record LifecycleStatusFactory(IndexLifecycle resource, Instant now) {
             problems.add(new State(
                     "False",
                     LifecycleReason.AgeUnknown,
-                    "these indices of data streams have no known age, and are not changed: " + names(plan.ageless())
-                            + ". " + first.index() + ": " + first.message() + toEstimate(first.index(), plan.facts())));
+                    new Message(
+                            "these indices of data streams have no known age, and are not changed: "
+                                    + names(plan.ageless()) + ". " + first.index() + ": " + first.message(),
+                            "",
+                            toEstimate(first.index(), plan.facts()))));
         }
         return problems;
     }
 
-    private String toEstimate(String index, IndexFacts facts) {
-        return AgeRule.lacksRollover(index, facts) && facts.estimates().containsKey(index)
-                ? ". To apply the rules from that time, which can delete these indices at once, create this resource again: "
-                        + ClusterCommands.kubectl(
-                                resource, "get eslife " + resource.getMetadata().getName() + " -o yaml")
-                        + " | " + ClusterCommands.kubectl(resource, "replace --force --filename=-")
-                : "";
+    private List<Remedy> toEstimate(String index, IndexFacts facts) {
+        if (!AgeRule.lacksRollover(index, facts) || !facts.estimates().containsKey(index)) {
+            return List.of();
+        }
+        return List.of(
+                Remedies.kubectl(
+                        resource,
+                        "To apply the rules from that time, first save what this prints as lifecycle.yaml (step 1 of 2)",
+                        "get",
+                        "eslife",
+                        resource.getMetadata().getName(),
+                        "-o",
+                        "yaml"),
+                Remedies.kubectl(
+                        resource,
+                        "Then create this resource again, which can delete these indices at once (step 2 of 2)",
+                        "replace",
+                        "--force",
+                        "--filename=lifecycle.yaml"));
     }
 
     private State state(LifecyclePlan plan, Optional<String> waits) {
         List<State> problems = problems(plan);
         if (!problems.isEmpty()) {
-            String message = StalledRule.together(problems.stream().map(State::message));
+            Message message =
+                    StalledRule.together(problems.stream().map(State::message).toList());
             return new State("False", problems.getFirst().reason(), message);
         }
         String next = plan.steps().stream()
@@ -203,7 +225,7 @@ public record LifecycleStatusFactory(IndexLifecycle resource, Instant now) {
             List<KeptIndex> kept,
             String ready,
             Reason reason,
-            String message) {
+            Message message) {
         return IndexLifecycleStatusBuilder.builder(before())
                 .observedGeneration(resource.getMetadata().getGeneration())
                 .cluster(resource.getSpec().clusterName())

@@ -5,6 +5,7 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.errors.ApiErrors;
@@ -129,8 +130,8 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
         if (!Conditions.isTrue(resource, "Ready") && Conditions.isTrue(resource, "Stalled")) {
             throw new WaitingException(
                     MigrationReason.JobNotRunning,
-                    "the Job has no login: " + Names.withKind(resource) + ": "
-                            + ready.get().getMessage());
+                    Message.of(ready.get())
+                            .withCause(why -> "the Job has no login: " + Names.withKind(resource) + ": " + why));
         }
         return Conditions.isTrue(resource, "Ready");
     }
@@ -175,14 +176,14 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
     }
 
     /** Why a pod does not run; empty if all do. */
-    Optional<String> trouble(Instant now) {
+    Optional<Message> trouble(Instant now) {
         Optional<Job> job = findOwn(namedJob());
         if (job.isEmpty()) {
             return Optional.empty();
         }
         List<Pod> pods = kubernetes.allLive(Pod.class, namespace(), job().selector());
         Optional<String> refusal = PodTrouble.lacksPods(job.get(), pods) ? refusalOfPod(job.get()) : Optional.empty();
-        return refusal.map(CopyWorkers::aboutPod).or(() -> PodTrouble.of(job.get(), pods, now));
+        return refusal.map(CopyWorkers::aboutPod).map(Message::of).or(() -> PodTrouble.of(job.get(), pods, now));
     }
 
     /** Removes the Job. The progress is in the control index. */

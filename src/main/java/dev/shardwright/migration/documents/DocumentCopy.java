@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -342,7 +343,7 @@ public final class DocumentCopy {
     }
 
     /** Why a pod does not run; empty if all do. */
-    public Optional<String> trouble(Instant now) {
+    public Optional<Message> trouble(Instant now) {
         return workers.trouble(now);
     }
 

@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.layout.DatedSeries;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.layout.RecreatedState;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.migration.documents.plan.LastSteps;
 import dev.shardwright.migration.documents.plan.LastSteps.BlockedAtStart;
 import dev.shardwright.migration.documents.plan.WantedCopy;
@@ -51,7 +52,7 @@ public final class HandOver {
         List<OriginalIndex> originals = copies.stream().map(this::original).toList();
         return new DocumentCopy.Findings(
                 TargetRollovers.obstacles(originals),
-                RecreatedState.beforeCopy(originals, path -> TargetRequest.text(migration, "POST", path)));
+                RecreatedState.beforeCopy(originals, (goal, path) -> TargetRequest.of(migration, goal, "POST", path)));
     }
 
     /**
@@ -161,17 +162,17 @@ public final class HandOver {
      *
      * @param startPolicies like this method, it returns the end of the message of the result
      */
-    public String afterSwitch(Instant now, Supplier<String> startPolicies) {
+    public Message afterSwitch(Instant now, Supplier<Message> startPolicies) {
         LastSteps steps = control.lastSteps();
         if (steps.equals(LastSteps.NONE)) {
             return startPolicies.get();
         }
         TargetView view = views.get();
-        StringBuilder remarks = new StringBuilder();
+        List<Message> remarks = new ArrayList<>();
         for (DatedSeries series : steps.series()) {
-            remarks.append(rollovers.continueSeries(series, view, now));
+            remarks.add(rollovers.continueSeries(series, view, now));
         }
-        remarks.append(startPolicies.get());
+        remarks.add(startPolicies.get());
         TargetSettings settings = new TargetSettings(view);
         steps.blocks().forEach((index, blocks) -> {
             if (view.isCopy(index)) {
@@ -179,7 +180,7 @@ public final class HandOver {
             }
         });
         settings.sendTo(target);
-        return remarks.toString();
+        return Message.join("", remarks);
     }
 
     private OriginalIndex original(WantedCopy copy) {

@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.layout.DatedSeries;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.migration.plan.TargetRequest;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
@@ -56,10 +57,10 @@ record TargetRollovers(Migration migration, TargetCluster source, TargetCluster 
      *
      * @return the end of the message of the result
      */
-    String continueSeries(DatedSeries series, TargetView view, Instant now) {
+    Message continueSeries(DatedSeries series, TargetView view, Instant now) {
         String index = series.index();
         if (!view.isCopy(index) || !series.needsRollover(view.aliases())) {
-            return "";
+            return Message.NONE;
         }
         if (view.setting(index, PolicyState.AGE_FROM).isPresent()
                 || view.setting(index, OriginalIndex.AGE_FROM_NAME).isPresent()) {
@@ -68,11 +69,11 @@ record TargetRollovers(Migration migration, TargetCluster source, TargetCluster 
         }
         Outcome<String> next = target.ask(api -> api.rollOverAs(series.alias(), series.next()));
         if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
-            return ". The target has refused a rollover (" + ErrorText.of(why) + "), so "
-                    + series.advice(TargetRequest.text(migration, "POST", series.path()));
+            return series.advice(goal -> TargetRequest.of(migration, goal, "POST", series.path()))
+                    .withCause(harm -> ". The target has refused a rollover (" + ErrorText.of(why) + "), so " + harm);
         }
         TargetCluster.accepted(next);
-        return "";
+        return Message.NONE;
     }
 
     static Map<String, Optional<String>> ageFrom(Instant time) {

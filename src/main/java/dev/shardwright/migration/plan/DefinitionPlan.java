@@ -1,12 +1,14 @@
 package dev.shardwright.migration.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.definition.Definition.Kind;
 import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,6 +48,7 @@ public final class DefinitionPlan {
     private final Map<Definition, JsonNode> missing = new LinkedHashMap<>();
     private final Map<Definition, JsonNode> used = new LinkedHashMap<>();
     private final Map<Definition, String> problems = new LinkedHashMap<>();
+    private final List<Remedy> remedies = new ArrayList<>();
     private OwnTemplates ownTemplates;
     private int adviceGiven;
 
@@ -75,6 +78,11 @@ public final class DefinitionPlan {
     /** What the user must correct or skip, and why. */
     public Map<Definition, String> problems() {
         return problems;
+    }
+
+    /** The commands that the problems name. */
+    public List<Remedy> remedies() {
+        return remedies;
     }
 
     /** Whether the user skips all definitions of a kind, so that they need not be read. */
@@ -160,10 +168,9 @@ public final class DefinitionPlan {
         }
         long priority =
                 onTarget(template).map(found -> found.path("priority").asLong()).orElse(0L);
-        problems.merge(
-                template,
-                harm + ". To prevent that, " + ownTemplates.advice(patterns, priority, wanted, ofSource),
-                (earlier, next) -> earlier + ". It also " + next);
+        Message advice = ownTemplates.advice(patterns, priority, wanted, ofSource);
+        remedies.addAll(advice.remedies());
+        problems.merge(template, harm + ". " + advice.text(), (earlier, next) -> earlier + ". It also " + next);
     }
 
     private Optional<JsonNode> onSource(Definition definition) {

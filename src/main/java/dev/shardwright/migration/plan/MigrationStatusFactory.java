@@ -11,7 +11,8 @@ import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.MigrationStatusBuilder;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.VerificationResult;
-import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
@@ -61,10 +62,10 @@ public final class MigrationStatusFactory {
     }
 
     /** The Migration waits in its current phase. An earlier failure stays in the condition. */
-    public MigrationStatus waiting(Reason reason, String message) {
-        MigrationStatusBuilder waiting = next().waitingFor(message);
+    public MigrationStatus waiting(Reason reason, Message message) {
+        MigrationStatusBuilder waiting = next().waitingFor(message.text()).remedies(message.remedies());
         return failure()
-                .map(c -> conditions(waiting, "False", c::getReason, c.getMessage(), reason))
+                .map(c -> conditions(waiting, "False", c::getReason, Message.of(c), reason))
                 .orElseGet(() -> conditions(waiting, UNKNOWN, reason, message, reason));
     }
 
@@ -77,13 +78,13 @@ public final class MigrationStatusFactory {
     }
 
     /** The first copy is complete. The Migration ends here if there is no cutover. */
-    public MigrationStatus copied(Restore restore, String remark) {
+    public MigrationStatus copied(Restore restore, Message remark) {
         Condition compared = resultOf(restore);
-        return copied(compared::getReason, compared.getMessage() + remark, documents(restore));
+        return copied(compared::getReason, Message.join("", List.of(Message.of(compared), remark)), documents(restore));
     }
 
     /** The status after the first copy, for either method. The Migration ends here if there is no cutover. */
-    public MigrationStatus copied(Reason reason, String message, Long documents) {
+    public MigrationStatus copied(Reason reason, Message message, Long documents) {
         MigrationStatusBuilder copied = next().documents(documents)
                 .pendingPolicies(List.of())
                 .conditions(List.of(condition(COPIED, "True", reason, message)));
@@ -98,8 +99,8 @@ public final class MigrationStatusFactory {
     }
 
     /** The Migration waits, and the first copy is no longer complete. */
-    public MigrationStatus waitingToCopyAgain(String why, Reason reason, String message) {
-        return conditions(notCopied(why).waitingFor(message), UNKNOWN, reason, message, reason);
+    public MigrationStatus waitingToCopyAgain(String why, Reason reason, Message message) {
+        return conditions(notCopied(why).waitingFor(message.text()), UNKNOWN, reason, message, reason);
     }
 
     private MigrationStatusBuilder notCopied(String why) {
@@ -178,8 +179,12 @@ public final class MigrationStatusFactory {
     }
 
     /** Writes to the source are being allowed again, and the Migration waits. */
+    public MigrationStatus reopening(Reason reason, Message message) {
+        return succeeded(next().phase(Phase.Reopening), UNKNOWN, reason, message);
+    }
+
     public MigrationStatus reopening(Reason reason, String message) {
-        return at(next(), Phase.Reopening, reason, message);
+        return reopening(reason, Message.of(message));
     }
 
     /** Writes to the source are being allowed again, because they were blocked for the longest allowed time. */
@@ -220,20 +225,20 @@ public final class MigrationStatusFactory {
                         + ", nothing had been written to the source since the last copy");
     }
 
-    public MigrationStatus switched(String remark) {
+    public MigrationStatus switched(Message remark) {
         MigrationStatusBuilder ended =
                 next().phase(Phase.Switched).finishedAt(text()).pendingPolicies(List.of());
         return succeeded(
                 ended,
                 "True",
                 MigrationReason.Switched,
-                before.documents()
+                remark.withCause(more -> before.documents()
                         + " documents are on the target as they were on the source when writes were blocked; "
                         + Plural.of(
                                 before.blockedIndices().size(),
                                 "index of the source stays",
                                 "indices of the source stay")
-                        + " blocked" + remark + removed() + LeftBehindRule.summary(before.leftBehind()));
+                        + " blocked" + more + removed() + LeftBehindRule.summary(before.leftBehind())));
     }
 
     /** The end of a message about the copies whose index the source has deleted; empty if there are none. */
@@ -251,7 +256,7 @@ public final class MigrationStatusFactory {
     }
 
     /** The Migration has failed, and its changes are being set back, if there are any. */
-    public MigrationStatus rollingBack(Reason reason, String message) {
+    public MigrationStatus rollingBack(Reason reason, Message message) {
         return succeeded(next().phase(Phase.RollingBack).finishedAt(null), "False", reason, message);
     }
 
@@ -324,7 +329,7 @@ public final class MigrationStatusFactory {
 
     private MigrationStatus stillFailed(MigrationStatusBuilder failed, String remark) {
         Condition why = failure().orElseThrow();
-        return succeeded(failed, "False", why::getReason, why.getMessage() + remark);
+        return succeeded(failed, "False", why::getReason, Message.of(why).withCause(cause -> cause + remark));
     }
 
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase) {
@@ -395,6 +400,10 @@ public final class MigrationStatusFactory {
     }
 
     private MigrationStatus succeeded(MigrationStatusBuilder next, String status, Reason reason, String message) {
+        return succeeded(next, status, reason, Message.of(message));
+    }
+
+    private MigrationStatus succeeded(MigrationStatusBuilder next, String status, Reason reason, Message message) {
         return conditions(next, status, reason, message, MigrationReason.Blocked);
     }
 
@@ -404,7 +413,7 @@ public final class MigrationStatusFactory {
      * @param stalledReason the reason why writes to the source cannot be allowed, if the Migration waits for that
      */
     private MigrationStatus conditions(
-            MigrationStatusBuilder next, String status, Reason reason, String message, Reason stalledReason) {
+            MigrationStatusBuilder next, String status, Reason reason, Message message, Reason stalledReason) {
         MigrationStatus plain = next.build();
         List<Condition> all = new ArrayList<>();
         all.add(Conditions.find(plain.conditions(), COPIED)
@@ -440,18 +449,13 @@ public final class MigrationStatusFactory {
         if (!opening || next.waitingFor() == null) {
             return Optional.of(condition(SOURCE_WRITABLE, status, reason, blocked));
         }
-        String advice = deleted
-                ? ". The Migration is kept until they accept writes. To delete it now: kubectl annotate"
-                        + " migrations.shardwright.dev "
-                        + migration.getMetadata().getName() + " "
-                        + Labels.FORCE_DELETE + "=true -n "
-                        + migration.getMetadata().getNamespace() + ". An event then says how to open them"
-                : "";
-        return Optional.of(condition(
-                SOURCE_WRITABLE,
-                status,
-                stalledReason,
-                blocked + ". They cannot be opened yet: " + next.waitingFor() + advice));
+        Message why = Message.stored(blocked + ". They cannot be opened yet: " + next.waitingFor(), next.remedies());
+        if (deleted) {
+            why = why.withAdvice("The Migration is kept until they accept writes")
+                    .withRemedy(Remedies.forcedDeletion(
+                            migration, "To delete it now, and get an event that says how to open them"));
+        }
+        return Optional.of(condition(SOURCE_WRITABLE, status, stalledReason, why));
     }
 
     /**
@@ -469,6 +473,10 @@ public final class MigrationStatusFactory {
     }
 
     private Condition condition(String type, String status, Reason reason, String message) {
+        return condition(type, status, reason, Message.of(message));
+    }
+
+    private Condition condition(String type, String status, Reason reason, Message message) {
         return Conditions.of(migration, now, type, status, reason, message);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ final class OwnTemplates {
      * @param above the priority of the template that applies now
      * @param wanted what the source gives to these names, by its templates ofSource
      */
-    String advice(Collection<String> patterns, long above, NextIndex wanted, List<Definition> ofSource) {
+    Message advice(Collection<String> patterns, long above, NextIndex wanted, List<Definition> ofSource) {
         long priority = above + 1;
         while (!priorities.add(priority)) {
             priority++;
@@ -76,17 +77,25 @@ final class OwnTemplates {
             body.set("template", wanted.content());
         }
         if (body.toString().length() > LONGEST_BODY) {
-            return "create an index template on the target with the priority " + priority + ", the patterns "
-                    + ShortList.of(patterns) + ", and all that the source has for these names"
-                    + (ofSource.isEmpty()
-                            ? ""
-                            : " in "
-                                    + ShortList.of(ofSource.stream()
-                                            .map(Definition::toString)
-                                            .toList()));
+            return Message.of(
+                    "",
+                    "To prevent that, create an index template on the target with the priority " + priority
+                            + ", the patterns "
+                            + ShortList.of(patterns) + ", and all that the source has for these names"
+                            + (ofSource.isEmpty()
+                                    ? ""
+                                    : " in "
+                                            + ShortList.of(ofSource.stream()
+                                                    .map(Definition::toString)
+                                                    .toList())));
         }
-        return "create a template of your own with a higher priority: "
-                + TargetRequest.text(migration, "PUT", "/_index_template/" + UrlText.of(freeName()), body);
+        return TargetRequest.of(
+                migration,
+                "To prevent that for " + ShortList.of(patterns)
+                        + ", create a template of your own with a higher priority",
+                "PUT",
+                "/_index_template/" + UrlText.of(freeName()),
+                body.toString());
     }
 
     private String freeName() {

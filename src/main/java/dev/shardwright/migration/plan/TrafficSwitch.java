@@ -6,11 +6,12 @@ import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
 import dev.shardwright.base.elasticsearch.target.Target;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.ClusterDomain;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.Remedies;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -75,32 +76,37 @@ public record TrafficSwitch(Migration migration, ClusterDomain domain) {
      *
      * @param owner the Migration of {@link #otherOwner}; empty if it does not exist
      */
-    public Optional<String> conflict(Optional<Service> there, Optional<Migration> owner) {
+    public Optional<Message> conflict(Optional<Service> there, Optional<Migration> owner) {
         if (!isWanted() || there.isEmpty()) {
             return Optional.empty();
         }
         boolean leadsToSource = pointsTo(migration.getSpec().source(), there);
         if (isTaken(there) && otherOwner(there).isEmpty()) {
-            return Optional.of("Service " + name() + " was not created by a Migration, so the operator does not change"
-                    + " it. "
-                    + (leadsToSource
-                            ? "To allow that: "
-                                    + ClusterCommands.kubectl(
-                                            migration,
-                                            "label service " + name() + " " + Labels.MIGRATION + "="
-                                                    + migration.getMetadata().getName())
-                            : edit("Set another name in spec.cutover.service")));
+            Message foreign = Message.of(
+                    "Service " + name() + " was not created by a Migration, so the operator does not change it");
+            return Optional.of(
+                    leadsToSource
+                            ? foreign.withRemedy(Remedies.kubectl(
+                                    migration,
+                                    "To allow that",
+                                    "label",
+                                    "service",
+                                    name(),
+                                    Labels.MIGRATION + "="
+                                            + migration.getMetadata().getName()))
+                            : foreign.withAdvice(edit("Set another name in spec.cutover.service")));
         }
         if (owner.isPresent() && isActive(owner.get())) {
-            return Optional.of("Service " + name() + " belongs to Migration "
+            return Optional.of(Message.of("Service " + name() + " belongs to Migration "
                     + owner.get().getMetadata().getName() + ", which has not ended. Set its spec.cutover.move to"
-                    + " RollBack: the Service then points to its source, and is taken over");
+                    + " RollBack: the Service then points to its source, and is taken over"));
         }
         return leadsToSource
                 ? Optional.empty()
-                : Optional.of("Service " + name() + " does not point to the source, so the application may use other"
-                        + " data. If the source has all documents, set the externalName of the Service to "
-                        + host(migration.getSpec().source()));
+                : Optional.of(Message.of(
+                        "Service " + name() + " does not point to the source, so the application may use other"
+                                + " data. If the source has all documents, set the externalName of the Service to "
+                                + host(migration.getSpec().source())));
     }
 
     /** A Migration that has switched can still switch back. */

@@ -12,6 +12,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.integrity.RepositoryReadiness;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -40,7 +41,8 @@ public record CopyRound(Migration migration, MigrationReferences references) {
                 List.of(children().source(), children().target())) {
             Optional<String> blocker = RepositoryReadiness.blocker(child(repository));
             if (blocker.isPresent()) {
-                throw new WaitingException(MigrationReason.RepositoryNotReady, blocker.get());
+                throw new WaitingException(
+                        MigrationReason.RepositoryNotReady, Message.quoting(blocker.get(), child(repository)));
             }
         }
     }
@@ -136,16 +138,21 @@ public record CopyRound(Migration migration, MigrationReferences references) {
         if (succeeded.filter(c -> c.getStatus().equals("True")).isEmpty()) {
             throw new FailedException(
                     succeeded.<Reason>map(c -> c::getReason).orElse(SnapshotReason.Failed),
-                    Names.withKind(child) + ": "
-                            + succeeded.map(Condition::getMessage).orElse("no reason is known"));
+                    succeeded
+                            .map(Message::of)
+                            .orElse(Message.of("no reason is known"))
+                            .withCause(why -> Names.withKind(child) + ": " + why));
         }
     }
 
-    private static WaitingException running(HasMetadata child, Optional<String> waitingFor) {
+    private static WaitingException running(
+            CustomResource<?, ? extends HasConditions> child, Optional<String> waitingFor) {
         return new WaitingException(
                 child instanceof Restore ? MigrationReason.RestoreRuns : MigrationReason.SnapshotRuns,
-                Names.withKind(child)
-                        + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"));
+                Message.quoting(
+                        Names.withKind(child)
+                                + waitingFor.map(what -> " waits: " + what).orElse(" is in progress"),
+                        child));
     }
 
     private boolean isOwn(HasMetadata child) {

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.integrity.RepositoryReadiness;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
 import java.time.Duration;
@@ -50,7 +51,7 @@ record SnapshotPrerequisites(Snapshot snapshot, SnapshotReferences references) {
         Optional<String> blocker =
                 writable ? RepositoryReadiness.blocker(repository) : RepositoryReadiness.readBlocker(repository);
         if (blocker.isPresent()) {
-            throw new WaitingException(SnapshotReason.RepositoryNotReady, blocker.get());
+            throw new WaitingException(SnapshotReason.RepositoryNotReady, Message.quoting(blocker.get(), repository));
         }
         return repository;
     }

@@ -107,6 +107,6 @@ final class SnapshotRemoval implements Workflow<SnapshotStatus> {
 
     @Override
     public SnapshotStatus waiting(WaitingException why) {
-        return new SnapshotStatusFactory(run.resource(), run.now()).waiting(why.reason(), why.getMessage());
+        return new SnapshotStatusFactory(run.resource(), run.now()).waiting(why.reason(), why.explanation());
     }
 }

@@ -98,7 +98,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
             SnapshotInfo started = find().orElseGet(this::start);
             complete(waitForEnd(started));
         } catch (FailedException e) {
-            run.write(report().failed(e.reason(), e.getMessage()));
+            run.write(report().failed(e.reason(), e.explanation()));
         }
     }
 
@@ -351,7 +351,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
 
     @Override
     public SnapshotStatus waiting(WaitingException why) {
-        return report().waiting(why.reason(), why.getMessage());
+        return report().waiting(why.reason(), why.explanation());
     }
 
     private String repository() {

@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.NotKnownYetException;
@@ -154,7 +155,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                     .reduce(verifiedFor().orElse(POLL), BinaryOperator.minBy(Comparator.naturalOrder())));
         } catch (FailedException e) {
             run.write(memory.recoveryPoint.withdraw(
-                    report().failed(e.reason(), e.getMessage()), run.resource(), references, run.now()));
+                    report().failed(e.reason(), e.explanation()), run.resource(), references, run.now()));
             run.repeatAfter(retry);
         } catch (WaitingException e) {
             run.write(waiting(e));
@@ -342,11 +343,13 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
             retry = RepositoryStatusFactory.VERIFICATION_PERIOD;
             throw new FailedException(
                     RepositoryReason.SecondWriter,
-                    new Marks(cluster)
+                    succession
+                            .orElseThrow()
+                            .refusal(catalog, earlier.get())
+                            .withCause(new Marks(cluster)
                                     .unreadableRestore()
                                     .map(why -> why + ". Also, ")
-                                    .orElse("")
-                            + succession.orElseThrow().refusal(catalog, earlier.get()));
+                                    .orElse("")::concat));
         }
         List<String> unknown = earlier.isEmpty() ? Succession.ofUnknownWriter(catalog) : List.of();
         if (!unknown.isEmpty()) {
@@ -361,7 +364,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
      * @param writable the registration, if the cluster has a writable one
      */
     private void refuseCopy(SnapshotCatalog catalog, Optional<RepositoryInfo> writable) {
-        Optional<String> refusal = clusterUuid()
+        Optional<Message> refusal = clusterUuid()
                 .filter(uuid -> access == RepositoryAccess.WRITER)
                 .flatMap(uuid -> new CopyRule(
                                 run.resource(),
@@ -582,7 +585,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
 
     @Override
     public SnapshotRepositoryStatus waiting(WaitingException why) {
-        return report().unknown(why.reason(), why.getMessage());
+        return report().unknown(why.reason(), why.explanation());
     }
 
     private RepositoryStatusFactory report() {

@@ -6,6 +6,7 @@ import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.api.snapshot.RestoreSpecBuilder;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
@@ -66,12 +67,12 @@ record ExistingIndices(RestoreRun at) {
     private RestoreRun.Checked replacing(ReplaceCheck check, PreflightCheck.Result rest) {
         Replacement replacement = check.replacement(replacementId(at.restore()));
         RestoreRecord record = rest.record();
-        List<String> warnings = Stream.concat(record.coverage().warnings().stream(), check.warnings().stream())
-                .toList();
+        for (Message warning : check.warnings()) {
+            record = record.withWarning(warning);
+        }
         return new RestoreRun.Checked(check.facts(), rest.with(rest.obstacles(), check.notes()))
                 .with(record.withIndices(record.names(), replacement.targets(), record.missing()))
                 .with(coverage -> coverage.replacement(replacement)
-                        .warnings(warnings)
                         .aliases(new AliasPlan(check.aliases().requested(), Map.of(), Map.of()))
                         .policies(ManagedBy.of(check.existing().values())));
     }

@@ -18,6 +18,7 @@ import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
 import dev.shardwright.base.elasticsearch.layout.DatedSeries;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
@@ -193,17 +194,17 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         }
         Outcome<String> next = cluster().ask(api -> api.rollOverAs(series.alias(), series.next()));
         if (next instanceof Outcome.Refused<String>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
-            warn("The rollover was refused (" + ErrorText.of(why) + "), so "
-                    + series.advice(at.commands().request("POST", series.path())));
+            warn(series.advice(goal -> at.commands().request(goal, "POST", series.path()))
+                    .withCause(harm -> "The rollover was refused (" + ErrorText.of(why) + "), so " + harm));
         } else {
             TargetCluster.accepted(next);
         }
     }
 
     /** Adds a sentence to the result. */
-    private void warn(String warning) {
+    private void warn(Message warning) {
         RestoreRecord stored = at.references().record(at.restore()).orElse(record);
-        if (!stored.coverage().warnings().contains(warning)) {
+        if (!stored.coverage().warnings().contains(warning.text())) {
             at.save(stored.withWarning(warning));
         }
     }
@@ -227,9 +228,15 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         if (place.restored() == null) {
             throw notReplaced(place, "another client has deleted the restored index");
         }
-        List<String> preparations = ReplaceCheck.preparations(place.named(), at.commands());
+        List<Message> preparations = ReplaceCheck.preparations(place.named(), at.commands());
         if (!preparations.isEmpty()) {
-            throw notReplaced(place, "it was closed or blocked during the restore. " + String.join(". ", preparations));
+            throw new FailedException(
+                    RestoreReason.RestoreFailed,
+                    preparations.stream()
+                            .reduce(
+                                    notReplaced(place, "it was closed or blocked during the restore")
+                                            .explanation(),
+                                    Message::followedBy));
         }
     }
 
@@ -413,7 +420,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         searches().begin();
         places.forEach(this::tryClone);
         ParkedAliases.Returning returning = parked().returning();
-        returning.warnings().forEach(this::warn);
+        returning.warnings().stream().map(Message::of).forEach(this::warn);
         List<NewAlias> aliases = new ArrayList<>(returning.aliases());
         for (Place place : places) {
             String restored = place.restored().name();
@@ -505,20 +512,27 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     private WaitingException offline(Place place) {
         return new WaitingException(
                 RestoreReason.ShardsMissing,
-                "index " + place.name()
-                        + " is offline, because no node takes its shards: writes fail, and so do reads by"
-                        + " this name. Do not restore or delete it. The restored documents are in "
-                        + place.restored().name() + ", which answers for its aliases, and the earlier ones are in "
-                        + replacement.copyName(place.recorded())
-                        + ". Make room on the disks, or correct the allocation settings, and the Restore goes on. For the"
-                        + " cause, run " + at.commands().request("GET", "/_cluster/allocation/explain"));
+                Message.of(
+                                "index " + place.name()
+                                        + " is offline, because no node takes its shards: writes fail, and so do reads by"
+                                        + " this name. Do not restore or delete it. The restored documents are in "
+                                        + place.restored().name()
+                                        + ", which answers for its aliases, and the earlier ones are in "
+                                        + replacement.copyName(place.recorded()),
+                                "Make room on the disks, or correct the allocation settings, and the Restore goes on")
+                        .followedBy(at.commands().request("To see the cause", "GET", "/_cluster/allocation/explain")));
     }
 
     private WaitingException nameTaken(Place place, String why) {
         return new WaitingException(
                 RestoreReason.IndexConflict,
-                notInPlace(place, why) + ". Copy what was written to " + place.name() + " since, and then delete it: "
-                        + at.commands().index("DELETE", place.name(), ""));
+                Message.of(notInPlace(place, why))
+                        .followedBy(at.commands()
+                                .index(
+                                        "Copy what was written to " + place.name() + " since, and then delete it",
+                                        "DELETE",
+                                        place.name(),
+                                        "")));
     }
 
     private String notInPlace(Place place, String why) {

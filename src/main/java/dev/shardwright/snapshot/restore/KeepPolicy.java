@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.RestoreUse;
@@ -14,6 +15,7 @@ import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,8 +30,8 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
      * spec of its Restores.
      */
     @Override
-    public String describe(Obstacle obstacle) {
-        return overwritesCopies ? obstacle.withoutSpecAdvice() : obstacle.message();
+    public Obstacle forUser(Obstacle obstacle) {
+        return overwritesCopies ? obstacle.withoutSpecAdvice() : obstacle;
     }
 
     /**
@@ -65,20 +67,23 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
     }
 
     @Override
-    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+    public Optional<Message> failure(
+            Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
         return progress.failure()
-                .map(why -> why
-                        + (progress.refused().isEmpty()
-                                ? ""
-                                : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
-                                        + " have, restore it again with these settings in spec.ignoreIndexSettings")
-                        + ". The cluster is red, and its snapshots fail, until you create a new Restore of these indices with spec.conflict: Overwrite, or delete them: "
-                        + ShortList.of(progress.unfinished())
-                        + ". Both lose what clients have written to their other shards"
-                        + (hasOverwritten
-                                ? ". Their earlier content is overwritten: find another snapshot with kubectl shardwright snapshots"
-                                : ""));
+                .map(why -> Message.of(
+                        why
+                                + (progress.refused().isEmpty()
+                                        ? ""
+                                        : ". If its settings index.routing.allocation.* require nodes that this cluster does not"
+                                                + " have, restore it again with these settings in spec.ignoreIndexSettings"),
+                        "The cluster is red, and its snapshots fail, until you create a new Restore of these indices with spec.conflict: Overwrite, or delete them: "
+                                + ShortList.of(progress.unfinished())
+                                + ". Both lose what clients have written to their other shards"))
+                .map(failure -> hasOverwritten
+                        ? failure.withAdvice("Their earlier content is overwritten")
+                                .followedBy(commands.snapshots("To find another snapshot"))
+                        : failure);
     }
 
     @Override

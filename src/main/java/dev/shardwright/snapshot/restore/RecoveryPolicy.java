@@ -4,6 +4,7 @@ import dev.shardwright.api.Legacy;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.recovery.RecoveryPause;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
@@ -11,6 +12,7 @@ import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.preflight.ModuleIndices;
 import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import dev.shardwright.snapshot.steps.Marks;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -84,12 +86,15 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
      * the next attempt copies everything again.
      */
     @Override
-    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+    public Optional<Message> failure(
+            Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted) {
         if (interrupted.compareTo(NODE_RETURNS) > 0) {
-            return Optional.of(
-                    "the restore was interrupted, and no node has all of " + ShortList.of(progress.unfinished()));
+            return Optional.of(Message.of(
+                    "the restore was interrupted, and no node has all of " + ShortList.of(progress.unfinished())));
         }
-        return mayHelp(progress, record) ? Optional.empty() : progress.firstFailure();
+        return mayHelp(progress, record)
+                ? Optional.empty()
+                : progress.firstFailure().map(Message::of);
     }
 
     /**

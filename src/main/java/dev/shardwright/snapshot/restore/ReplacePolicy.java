@@ -3,10 +3,12 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -34,8 +36,11 @@ record ReplacePolicy() implements RestorePolicy {
     }
 
     @Override
-    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
-        return record.replacement().isEmpty() ? ORDINARY.failure(progress, record, interrupted) : progress.failure();
+    public Optional<Message> failure(
+            Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+        return record.replacement().isEmpty()
+                ? ORDINARY.failure(commands, progress, record, interrupted)
+                : progress.failure().map(Message::of);
     }
 
     /**
@@ -62,7 +67,9 @@ record ReplacePolicy() implements RestorePolicy {
                 && inPlace.made().size() < swap.get().replacement().indices().size()) {
             at.run()
                     .write(at.report()
-                            .failing(RestoreReason.RestoreFailed, "another client has deleted a restored index"));
+                            .failing(
+                                    RestoreReason.RestoreFailed,
+                                    Message.of("another client has deleted a restored index")));
         }
         ORDINARY.finish(at, inPlace, hasSucceeded && !at.report().hasFailed());
     }

@@ -63,7 +63,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                 at.policy().finish(at, record.get(), false);
                 List<ReplacedIndex> replaced = run.resource().getStatus().replaced();
                 if (!replaced.isEmpty()) {
-                    leftBehind.accept(restore, at.commands().describe(replaced));
+                    leftBehind.accept(restore, at.commands().describe(replaced).text());
                 }
                 RestoreStatus.Lifecycles left = run.resource().getStatus().lifecycles();
                 if (left != null) {
@@ -76,6 +76,6 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
 
     @Override
     public RestoreStatus waiting(WaitingException why) {
-        return new RestoreStatusFactory(run.resource(), run.now()).leaving(why.getMessage());
+        return new RestoreStatusFactory(run.resource(), run.now()).leaving(why.explanation());
     }
 }

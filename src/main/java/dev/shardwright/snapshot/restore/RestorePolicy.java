@@ -4,10 +4,12 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.RestoreUse;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -66,7 +68,7 @@ sealed interface RestorePolicy permits KeepPolicy, ReplacePolicy, TestCopyPolicy
      *
      * @param interrupted for how long only the return of a node could have completed it
      */
-    Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted);
+    Optional<Message> failure(Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted);
 
     /** The swap of the restored indices for existing ones; empty if they already have their names. */
     default Optional<IndexSwap> swap(RestoreRun at, RestoreRecord record) {
@@ -81,9 +83,9 @@ sealed interface RestorePolicy permits KeepPolicy, ReplacePolicy, TestCopyPolicy
         return record.hasNothingToUndo() ? Optional.empty() : Optional.of(record.changed());
     }
 
-    /** The message with the advice that the user of this Restore can follow. */
-    default String describe(Obstacle obstacle) {
-        return isAttempt() ? obstacle.withoutSpecAdvice() : obstacle.message();
+    /** The obstacle with the advice that the user of this Restore can follow. */
+    default Obstacle forUser(Obstacle obstacle) {
+        return isAttempt() ? obstacle.withoutSpecAdvice() : obstacle;
     }
 
     /** Whether the indices that it overwrites have nothing that could be lost. */

@@ -95,7 +95,7 @@ record RestorePreparation(
                     .build());
             RestoreLog.choice(run.resource(), place, references.repository(run.resource()));
         } catch (FailedException e) {
-            run.write(new RestoreStatusFactory(run.resource(), run.now()).refused(null, e.reason(), e.getMessage()));
+            run.write(new RestoreStatusFactory(run.resource(), run.now()).refused(null, e.reason(), e.explanation()));
         }
     }
 
@@ -188,7 +188,7 @@ record RestorePreparation(
         try {
             return new WantedPart(spec()).hint(catalog(place), place.snapshot());
         } catch (WaitingException e) {
-            return ". The other snapshots could not be searched";
+            return "The other snapshots could not be searched";
         }
     }
 

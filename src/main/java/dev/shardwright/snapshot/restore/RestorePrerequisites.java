@@ -11,6 +11,8 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.integrity.RepositoryReadiness;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
@@ -45,7 +47,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
         references.cluster(restore, place).require();
         Optional<String> blocker = RepositoryReadiness.readBlocker(repository);
         if (blocker.isPresent()) {
-            throw new WaitingException(RestoreReason.RepositoryNotReady, blocker.get());
+            throw new WaitingException(RestoreReason.RepositoryNotReady, Message.quoting(blocker.get(), repository));
         }
         return place;
     }
@@ -90,11 +92,11 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
     private WaitingException missingSnapshot() {
         return new WaitingException(
                 RestoreReason.SnapshotMissing,
-                "there is no Snapshot " + restore.getSpec().snapshotRef().name()
-                        + " in this namespace. To find the right name: kubectl get essnap -n "
-                        + restore.getMetadata().getNamespace()
-                        + ". For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef."
-                        + " If this Restore is no longer needed, delete it, also in Git");
+                Message.of(
+                        "there is no Snapshot "
+                                + restore.getSpec().snapshotRef().name() + " in this namespace",
+                        "For a snapshot that only the repository has, use repositoryRef and snapshot in place of snapshotRef. If this Restore is no longer needed, delete it, also in Git",
+                        Remedies.kubectl(restore, "To find the right name", "get", "essnap")));
     }
 
     private static void requireResult(Snapshot snapshot) {
@@ -113,8 +115,10 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 .isEmpty()) {
             throw new FailedException(
                     RestoreReason.SnapshotNotGood,
-                    "Snapshot " + name + " did not succeed: "
-                            + succeeded.map(Condition::getMessage).orElse("its status has no message"));
+                    succeeded
+                            .map(Message::of)
+                            .orElse(Message.of("its status has no message"))
+                            .withCause(why -> "Snapshot " + name + " did not succeed: " + why));
         }
     }
 

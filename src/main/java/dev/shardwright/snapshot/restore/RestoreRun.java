@@ -124,9 +124,7 @@ record RestoreRun(
                 () -> references.pods(restore(), place),
                 RestoreFactsReader.repositories(cluster));
         return new Checked(facts, result)
-                .with(result.obstacles().stream()
-                        .map(why -> why.worded(policy().describe(why)))
-                        .toList());
+                .with(result.obstacles().stream().map(policy()::forUser).toList());
     }
 
     /**

@@ -216,7 +216,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     }
 
     private FailedException failure(Obstacle why) {
-        return new FailedException(why.reason(), at.policy().describe(why));
+        return new FailedException(why.reason(), at.policy().forUser(why).explanation());
     }
 
     /**

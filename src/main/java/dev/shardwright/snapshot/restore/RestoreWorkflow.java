@@ -11,6 +11,7 @@ import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.api.snapshot.VerificationResult;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.answer.ErrorOrigin;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
@@ -91,14 +92,14 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
                 record = verify(record);
             }
         } catch (FailedException e) {
-            run.write(report(record).failing(e.reason(), e.getMessage()));
+            run.write(report(record).failing(e.reason(), e.explanation()));
             record = record();
         }
         if (!report(record).hasFailed()) {
             replaceExistingIndices(record);
         }
         at(record).policy().finish(at(record), record, !report(record).hasFailed());
-        for (String late : record().coverage().warnings()) {
+        for (Message late : record().coverage().explainedWarnings()) {
             record = record.withWarning(late);
         }
         RestoreStatus ended = report(record).ended(record, at(record).counts());
@@ -243,7 +244,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         try {
             at(record).policy().swap(at(record), record).ifPresent(IndexSwap::replace);
         } catch (FailedException e) {
-            run.write(report(record).failing(e.reason(), e.getMessage()));
+            run.write(report(record).failing(e.reason(), e.explanation()));
         }
     }
 
@@ -278,9 +279,13 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         }
         nodeMissingSince =
                 progress.needsMissingNode() ? Optional.of(nodeMissingSince.orElse(run.now())) : Optional.empty();
-        Optional<String> failure = at(record)
+        Optional<Message> failure = at(record)
                 .policy()
-                .failure(progress, record, Duration.between(nodeMissingSince.orElse(run.now()), run.now()));
+                .failure(
+                        at(record).commands(),
+                        progress,
+                        record,
+                        Duration.between(nodeMissingSince.orElse(run.now()), run.now()));
         if (failure.isPresent()) {
             throw new FailedException(RestoreReason.RestoreFailed, failure.get());
         }
@@ -289,7 +294,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
 
     @Override
     public RestoreStatus waiting(WaitingException why) {
-        return new RestoreStatusFactory(run.resource(), run.now()).waiting(why.reason(), why.getMessage());
+        return new RestoreStatusFactory(run.resource(), run.now()).waiting(why.reason(), why.explanation());
     }
 
     private RestoreRecord record() {

@@ -63,7 +63,8 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
                                 + " is new since the check, but Elasticsearch does not say whether"
                                 + " it comes from this snapshot. The restore is not repeated: check the feature")
                 .specAdvice(", and create a new Restore if it has not been restored");
-        throw new FailedException(unknown.reason(), RestorePolicy.of(restore).describe(unknown));
+        throw new FailedException(
+                unknown.reason(), RestorePolicy.of(restore).forUser(unknown).explanation());
     }
 
     /** Whether Elasticsearch says that a system index was restored from this snapshot since the check. */

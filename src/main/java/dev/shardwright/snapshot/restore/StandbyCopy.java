@@ -8,7 +8,8 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.snapshot.recovery.StandbyPause;
@@ -52,13 +53,13 @@ record StandbyCopy(RestoreRun at) {
 
     void requireOwnData() {
         if (!hasOnlyOwnData()) {
-            ClusterCommands commands =
-                    new ClusterCommands(at.restore().getMetadata().getNamespace(), clusterName());
+            Remedies remedies = new Remedies(at.restore().getMetadata().getNamespace(), clusterName());
             throw new FailedException(
                     RestoreReason.IndexConflict,
-                    "this cluster has indices that may have writes of clients, so nothing was changed. To serve them, remove"
-                            + " spec.restoreFrom, and set readOnly: true in the repository. To lose them, run "
-                            + commands.deleteWithClaims() + ", and apply the cluster again");
+                    new Message(
+                            "this cluster has indices that may have writes of clients, so nothing was changed",
+                            "To serve them, remove spec.restoreFrom, and set readOnly: true in the repository. To lose them, run both commands, and apply the cluster again",
+                            remedies.deletionWithClaims("To lose them")));
         }
     }
 

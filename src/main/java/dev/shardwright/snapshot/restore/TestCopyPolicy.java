@@ -4,10 +4,12 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.preflight.CopyRoomRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +41,14 @@ record TestCopyPolicy() implements RestorePolicy {
 
     /** A failed shard makes the cluster red, so a test does not wait for the others. */
     @Override
-    public Optional<String> failure(RestoreProgress progress, RestoreRecord record, Duration interrupted) {
-        return progress.firstFailure().or(() -> progress.setback()
-                .map(why ->
-                        ErrorText.steady(why) + ". The test was ended, so that its copy does not keep the cluster red."
-                                + " This says nothing about the snapshot"));
+    public Optional<Message> failure(
+            Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+        return progress.firstFailure()
+                .or(() -> progress.setback()
+                        .map(why -> ErrorText.steady(why)
+                                + ". The test was ended, so that its copy does not keep the cluster red."
+                                + " This says nothing about the snapshot"))
+                .map(Message::of);
     }
 
     /** Deletes the copies. Each has the UID of this Restore in a setting from its creation on, so none is missed. */

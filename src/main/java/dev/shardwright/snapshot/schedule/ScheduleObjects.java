@@ -120,7 +120,7 @@ final class ScheduleObjects implements WorkflowReconciler.RelatedObjects {
                 schedule,
                 EventWriter.Type.Normal,
                 BackupEventReason.DataShrunk,
-                report.drop().describe(),
+                report.drop().describe().text(),
                 report.name());
         kubernetes.api().patchMetadata(report.object(), Map.of(), report.annotation());
     }

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.shrink;
 
+import dev.shardwright.api.Remedy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortText;
 import java.util.Optional;
 
@@ -11,29 +13,29 @@ import java.util.Optional;
  * @param command restores the data; empty if the plugin has none for this cluster
  */
 public record Drop(
-        MeasuredSnapshot fullest, MeasuredSnapshot before, MeasuredSnapshot after, Optional<String> command) {
+        MeasuredSnapshot fullest, MeasuredSnapshot before, MeasuredSnapshot after, Optional<Remedy> command) {
     Drop(MeasuredSnapshot fullest, MeasuredSnapshot before, MeasuredSnapshot after) {
         this(fullest, before, after, Optional.empty());
     }
 
-    public Drop with(Optional<String> restore) {
+    public Drop with(Optional<Remedy> restore) {
         return new Drop(fullest, before, after, restore);
     }
 
     /** Describes the drop. The event and the recovery point both use this text. */
-    public String describe() {
-        return "The earlier snapshot " + name(fullest) + " has " + Amounts.describe(fullest.data(), after.data())
-                + ", and " + name(after) + " has " + Amounts.describe(after.data(), fullest.data())
-                + (before.name().equals(fullest.name())
-                        ? ""
-                        : ". The last one with more than twice as much is " + name(before) + ", with "
-                                + Amounts.describe(before.data(), after.data()))
-                + ". If data was deleted by mistake, "
-                + command.map("restore it: "::concat).orElseGet(this::fields);
+    public Message describe() {
+        Message drop = Message.of(
+                "The earlier snapshot " + name(fullest) + " has " + Amounts.describe(fullest.data(), after.data())
+                        + ", and " + name(after) + " has " + Amounts.describe(after.data(), fullest.data())
+                        + (before.name().equals(fullest.name())
+                                ? ""
+                                : ". The last one with more than twice as much is " + name(before) + ", with "
+                                        + Amounts.describe(before.data(), after.data())));
+        return command.map(drop::withRemedy).orElseGet(() -> drop.withAdvice(fields()));
     }
 
     private String fields() {
-        return "create a Restore of its indices, with spec.repositoryRef.name: "
+        return "If data was deleted by mistake, create a Restore of its indices, with spec.repositoryRef.name: "
                 + fullest.resource().getSpec().repositoryRef().name() + " and spec.snapshot: " + name(fullest);
     }
 

@@ -1,9 +1,11 @@
 package dev.shardwright.snapshot.shrink;
 
-import static java.util.stream.Collectors.joining;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,28 +24,30 @@ public record RestoreCommand(String namespace, String cluster, String repository
     }
 
     /** For the case that it is not known which indices have lost data. It changes no existing index. */
-    public String copyOfAll() {
+    public Remedy copyOfAll() {
         return copyOf(List.of("*"));
     }
 
-    public String copyOf(List<String> indices) {
-        return text(indices, "--to 'copy-*'");
+    public Remedy copyOf(List<String> indices) {
+        return restore("restore it beside the existing indices", indices, "--to", "copy-*");
     }
 
     /** It works whether an application has created the indices again or not. */
-    public String replacing(List<String> indices) {
-        return text(indices, "--replace");
+    public Remedy replacing(List<String> indices) {
+        return restore("restore it, which moves the present documents to a copy", indices, "--replace");
     }
 
-    private String text(List<String> indices, String option) {
-        return "kubectl shardwright restore " + cluster + " "
-                + indices.stream().map(RestoreCommand::word).collect(joining(" ")) + " " + option + " --snapshot "
-                + word(snapshot) + " --repository " + repository + " -n " + namespace;
+    private Remedy restore(String goal, List<String> indices, String... options) {
+        List<String> words =
+                new ArrayList<>(indices.stream().map(RestoreCommand::line).toList());
+        words.addAll(List.of(options));
+        words.addAll(List.of("--snapshot", line(snapshot), "--repository", repository));
+        return new Remedies(namespace, cluster)
+                .plugin("If data was deleted by mistake, " + goal, "restore", words.toArray(String[]::new));
     }
 
-    /** Whoever can write to the storage chooses these names, so a shell must take each as text. */
-    private static String word(String name) {
-        String line = ShortText.of(name, LONGEST_NAME);
-        return line.matches("[A-Za-z0-9._][A-Za-z0-9._+@:-]*") ? line : "'" + line.replace("'", "'\\''") + "'";
+    /** Whoever can write to the storage chooses these names. */
+    private static String line(String name) {
+        return ShortText.of(name, LONGEST_NAME);
     }
 }

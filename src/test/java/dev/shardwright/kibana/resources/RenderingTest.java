@@ -8,6 +8,7 @@ import dev.shardwright.api.PodUser;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.apply.Drift;
 import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import dev.shardwright.kibana.plan.rules.KeysRule;
@@ -131,7 +132,7 @@ class RenderingTest {
     private Secret config(Rendering rendering, Optional<Secret> before, Rendering... ready) {
         Rollout rollout = new Rollout(Stream.of(ready)
                 .map(r -> new PodState(
-                        r.version(), r.revision(), true, true, false, Optional.empty(), Optional.empty(), ""))
+                        r.version(), r.revision(), true, true, false, Optional.empty(), Optional.empty(), Message.NONE))
                 .toList());
         return rendering.config(inputs().kibana(), before, rollout);
     }

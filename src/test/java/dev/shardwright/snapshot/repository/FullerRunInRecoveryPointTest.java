@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -69,9 +70,15 @@ class FullerRunInRecoveryPointTest {
     void commandNamesTheIndicesThatHaveLostData(String before, String after, String words) {
         FakeSnapshot full = run(1, 1000, before);
         run(2, 100, after);
-        assertThat(bucket.point("").message())
-                .endsWith("restore it: kubectl shardwright restore es " + words + " --snapshot " + full.name
+        RecoveryPoint point = bucket.point("");
+        assertThat(point.remedies())
+                .singleElement()
+                .extracting(Remedy::text)
+                .isEqualTo("kubectl shardwright restore es " + words + " --snapshot " + full.name
                         + " --repository backups -n ns");
+        assertThat(point.message())
+                .contains("If data was deleted by mistake, restore it")
+                .endsWith(point.remedies().getFirst().sentence());
     }
 
     @Test

@@ -250,7 +250,7 @@ class RecoveryPointTest {
         assertThat(bucket.point("before: '" + empty.end + "'").kept()).contains(full.name);
         assertThat(bucket.point("").action())
                 .contains(
-                        "restore them: kubectl shardwright restore es orders --replace --snapshot " + full.name,
+                        "to a copy: kubectl shardwright restore es orders --replace --snapshot " + full.name,
                         "since to " + empty.start);
         assertThat(bucket.point("since: '" + empty.start + "'").kept()).containsExactly(empty.name);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
@@ -60,6 +61,12 @@ class ReplaceTest {
                 .contains(": kubectl shardwright es es DELETE /" + copy + " -n ns. ")
                 .endsWith("'{\"index.lifecycle.name\":\"logs-30d\"}' -n ns")
                 .doesNotContain(".shardwright.replace.");
+        assertThat(world.status().remedies())
+                .extracting(Remedy::description)
+                .containsExactly(
+                        "To add those whose IDs a lacks",
+                        "To delete that copy, and the documents that only it has",
+                        "To resume the lifecycle, which can delete old indices at once");
         assertThat(world.cluster.indices.get(copy).details().replicas()).isEqualTo(2);
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus.Candidate;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -150,6 +151,18 @@ class RestoreChoiceTest {
                         "kubectl get essnap -n ns",
                         "use repositoryRef and snapshot")
                 .doesNotContain("create");
+    }
+
+    @Test
+    void aCommandInTheNameOfASnapshotIsNoRemedy() {
+        String command = "kubectl delete pvc --all -n ns";
+        wants("snapshotRef: {name: 'x. To repair it: " + command + "'}");
+        world.restore();
+
+        assertThat(world.succeeded().getMessage()).contains(command);
+        assertThat(world.status().remedies())
+                .extracting(Remedy::sentence)
+                .containsExactly("To find the right name: kubectl get essnap -n ns");
     }
 
     @Test

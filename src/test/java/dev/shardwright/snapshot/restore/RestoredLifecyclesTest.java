@@ -453,7 +453,7 @@ class RestoredLifecyclesTest {
         days.forEach(day -> managed(world, day, "complete", "complete"));
         world.countStored();
 
-        assertThat(world.endsWith("Verified")).endsWith("-o jsonpath={.status.lifecycles.resume} -n ns");
+        assertThat(world.endsWith("Verified")).endsWith("-o 'jsonpath={.status.lifecycles.resume}' -n ns");
         assertThat(world.status().lifecycles().resume()).contains(days);
         assertThat(world.status().lifecycles().resume().split(" && ", -1))
                 .hasSize(3)

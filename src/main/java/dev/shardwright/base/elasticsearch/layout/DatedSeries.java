@@ -3,10 +3,12 @@ package dev.shardwright.base.elasticsearch.layout;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,10 +66,14 @@ public record DatedSeries(String index, String alias, String next, boolean isAut
         return "/" + UrlText.of(alias) + "/_rollover/" + UrlText.of(next);
     }
 
-    /** The advice for the user when the operator does not roll over, ending with the request that does. */
-    public String advice(String request) {
-        return "the later indices of " + alias + " keep the date of " + index + " in their names, and "
-                + OriginalIndex.AGE_FROM_NAME + " would take them for that old. To get current dates, roll over once"
-                + " afterwards: " + request;
+    /**
+     * The advice for the user when the operator does not roll over.
+     *
+     * @param request gives the request that does, with this description
+     */
+    public Message advice(Function<String, Message> request) {
+        return Message.of("the later indices of " + alias + " keep the date of " + index + " in their names, and "
+                        + OriginalIndex.AGE_FROM_NAME + " would take them for that old")
+                .followedBy(request.apply("To get current dates, roll over once afterwards"));
     }
 }

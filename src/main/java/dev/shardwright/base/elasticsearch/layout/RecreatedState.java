@@ -3,6 +3,7 @@ package dev.shardwright.base.elasticsearch.layout;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +30,7 @@ public enum RecreatedState {
     /** The settings index.blocks.*, and the state open or closed. */
     BLOCKS("blocks") {
         @Override
-        Optional<String> ofCopy(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofCopy(OriginalIndex index, BiFunction<String, String, Message> post) {
             return when(
                     !index.blocks().isEmpty(),
                     "the copy gets " + String.join(" and ", index.blocks()) + " at the end, and then refuses writes as"
@@ -38,7 +38,7 @@ public enum RecreatedState {
         }
 
         @Override
-        Optional<String> ofReplacement(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofReplacement(OriginalIndex index, BiFunction<String, String, Message> post) {
             return when(
                     index.isOn(OriginalIndex.WRITE_BLOCK),
                     "the block " + OriginalIndex.WRITE_BLOCK + " ends with the replacement");
@@ -47,30 +47,31 @@ public enum RecreatedState {
     /** The setting index.provided_name. */
     NEXT_NAME("name of the next index") {
         @Override
-        Optional<String> ofCopy(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofCopy(OriginalIndex index, BiFunction<String, String, Message> post) {
             return DatedSeries.of(index)
                     .map(series -> series.isAutomatic()
                             ? "its alias " + series.alias() + " rolls over once at the end, so that the names of later"
                                     + " indices follow the date"
-                            : series.advice(post.apply(series.path())));
+                            : series.advice(goal -> post.apply(goal, series.path()))
+                                    .text());
         }
 
         @Override
-        Optional<String> ofReplacement(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofReplacement(OriginalIndex index, BiFunction<String, String, Message> post) {
             return ofCopy(index, post);
         }
     },
     /** The fields creationDate, rolloverInfos and lifecycleExecutionState, and the policy. */
     AGE("age and lifecycle policy") {
         @Override
-        Optional<String> ofCopy(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofCopy(OriginalIndex index, BiFunction<String, String, Message> post) {
             return when(
                     index.hasPolicy() && !index.hasOwnAge() && !index.isOn(OriginalIndex.AGE_FROM_NAME),
                     "the age and the lifecycle policy begin again, so the target deletes later than the source");
         }
 
         @Override
-        Optional<String> ofReplacement(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofReplacement(OriginalIndex index, BiFunction<String, String, Message> post) {
             List<String> stops = Stream.of(PolicyState.AGE_FROM, "index.lifecycle.skip")
                     .filter(key -> !index.setting(key).isEmpty())
                     .toList();
@@ -86,7 +87,7 @@ public enum RecreatedState {
     /** The fields isSystem and isSearchableSnapshot, and the custom data of a follower. A replacement refuses all of these. */
     ORIGIN("mount or leader") {
         @Override
-        Optional<String> ofCopy(OriginalIndex index, UnaryOperator<String> post) {
+        Optional<String> ofCopy(OriginalIndex index, BiFunction<String, String, Message> post) {
             return when(
                     index.isOn("index.xpack.ccr.following_index")
                             || index.setting("index.store.type").equals("snapshot"),
@@ -170,7 +171,7 @@ public enum RecreatedState {
      *
      * @param post makes the command for a POST request with this path
      */
-    public static List<String> beforeCopy(List<OriginalIndex> indices, UnaryOperator<String> post) {
+    public static List<String> beforeCopy(List<OriginalIndex> indices, BiFunction<String, String, Message> post) {
         return remarks(indices, (item, index) -> item.ofCopy(index, post));
     }
 
@@ -185,15 +186,16 @@ public enum RecreatedState {
      * What the user is told before these indices are replaced. There is no such method for a data stream, because one
      * is never replaced.
      */
-    public static List<String> beforeReplacement(List<OriginalIndex> indices, UnaryOperator<String> post) {
+    public static List<String> beforeReplacement(
+            List<OriginalIndex> indices, BiFunction<String, String, Message> post) {
         return remarks(indices, (item, index) -> item.ofReplacement(index, post));
     }
 
-    Optional<String> ofCopy(OriginalIndex index, UnaryOperator<String> post) {
+    Optional<String> ofCopy(OriginalIndex index, BiFunction<String, String, Message> post) {
         return Optional.empty();
     }
 
-    Optional<String> ofReplacement(OriginalIndex index, UnaryOperator<String> post) {
+    Optional<String> ofReplacement(OriginalIndex index, BiFunction<String, String, Message> post) {
         return Optional.empty();
     }
 

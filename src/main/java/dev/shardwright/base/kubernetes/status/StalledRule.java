@@ -109,8 +109,8 @@ public final class StalledRule {
     /** The same for messages with remedies. Each advice stays with its cause, and all remedies follow at the end. */
     public static Message together(List<Message> messages) {
         return new Message(
-                together(messages.stream().map(message -> Message.of(message.cause(), message.advice())
-                        .text())),
+                together(messages.stream()
+                        .map(message -> message.withoutRemedies().text())),
                 "",
                 messages.stream()
                         .flatMap(message -> message.remedies().stream())

@@ -1,6 +1,8 @@
 package dev.shardwright.content.plan.objects;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.List;
 
 /**
@@ -8,8 +10,10 @@ import java.util.List;
  *
  * @param edit the entry of spec.indices that solves it; null if there is none
  * @param request what a user can send to the cluster; null if there is nothing
+ * @param remedies the commands of kubectl that help
  */
-public record ObjectFinding(ObjectId id, ContentReason reason, String message, String edit, AdvisedRequest request) {
+public record ObjectFinding(
+        ObjectId id, ContentReason reason, String message, String edit, AdvisedRequest request, List<Remedy> remedies) {
     /**
      * A request that a user can send to the cluster, and what it is for.
      *
@@ -18,14 +22,18 @@ public record ObjectFinding(ObjectId id, ContentReason reason, String message, S
     public record AdvisedRequest(String purpose, List<String> words) {}
 
     public ObjectFinding(ObjectId id, ContentReason reason, String message) {
-        this(id, reason, message, null, null);
+        this(id, reason, message, null, null, List.of());
+    }
+
+    public ObjectFinding(ObjectId id, ContentReason reason, Message message) {
+        this(id, reason, message.withoutRemedies().text(), null, null, message.remedies());
     }
 
     public ObjectFinding withEdit(String entry) {
-        return new ObjectFinding(id, reason, message, entry, request);
+        return new ObjectFinding(id, reason, message, entry, request, remedies);
     }
 
     public ObjectFinding withRequest(String purpose, String... words) {
-        return new ObjectFinding(id, reason, message, edit, new AdvisedRequest(purpose, List.of(words)));
+        return new ObjectFinding(id, reason, message, edit, new AdvisedRequest(purpose, List.of(words)), remedies);
     }
 }

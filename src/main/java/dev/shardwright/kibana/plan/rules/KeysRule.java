@@ -1,7 +1,10 @@
 package dev.shardwright.kibana.plan.rules;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.base.kubernetes.KibanaNames;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,7 @@ public sealed interface KeysRule {
      * @param shared the Secret of an earlier Kibana of the same cluster, if there is one
      */
     static KeysRule decide(
+            String namespace,
             String secret,
             boolean isNamed,
             Optional<Map<String, String>> stored,
@@ -78,13 +82,15 @@ public sealed interface KeysRule {
                     "it is not known yet whether the cluster has saved objects of an earlier Kibana");
         }
         return savedObjects.get()
-                ? stop(
+                ? new Stop(new ResourceFinding(
                         KibanaReason.KeysLost,
-                        "the cluster has saved objects of an earlier Kibana, and there is no Secret " + secret
-                                + " with its encryption keys. Restore the Secret from your backup, or create it with the"
-                                + " keys of that Kibana. If it had none or they are lost, use new ones: Kibana then asks for"
-                                + " the secrets of connectors again, and alerting rules must be enabled again. "
-                                + command(secret))
+                        Message.of(
+                                "the cluster has saved objects of an earlier Kibana, and there is no Secret " + secret
+                                        + " with its encryption keys",
+                                "Restore the Secret from your backup, or create it with the"
+                                        + " keys of that Kibana. If it had none or they are lost, use new ones: Kibana then asks for"
+                                        + " the secrets of connectors again, and alerting rules must be enabled again",
+                                creation(namespace, secret))))
                 : new Create();
     }
 
@@ -115,10 +121,12 @@ public sealed interface KeysRule {
                                 + " earlier one to " + EARLIER + " in a Secret of secureSettings");
     }
 
-    private static String command(String secret) {
-        return NAMES.stream()
-                .map(name -> " --from-literal=" + name + "=$(openssl rand -hex 32)")
-                .collect(Collectors.joining("", "kubectl create secret generic " + secret, ""));
+    /** The keys come from a file, because a status must not show them. */
+    private static Remedy creation(String namespace, String secret) {
+        return Remedies.command(
+                "To create it, write a file keys.env with a line name=key for each of " + String.join(", ", NAMES)
+                        + " (`openssl rand -hex 32` prints a new key), and run",
+                List.of("kubectl", "create", "secret", "generic", secret, "--from-env-file=keys.env", "-n", namespace));
     }
 
     private static KeysRule stop(KibanaReason reason, String message) {

@@ -7,8 +7,9 @@ import dev.shardwright.api.Reason;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.KibanaNames;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
@@ -91,7 +92,7 @@ public record KibanaConditions(
                 .findFirst()
                 .orElse(new ResourceFinding(
                         KibanaReason.Starting, rollout.ready() + " of " + replicas + " pods answer requests"));
-        return of(ConditionType.Ready, why.readyStatus(), why.reason(), why.message());
+        return of(ConditionType.Ready, why.readyStatus(), why.reason(), why.explanation());
     }
 
     private boolean isClusterHibernated() {
@@ -122,23 +123,26 @@ public record KibanaConditions(
     private Optional<ResourceFinding> longWait() {
         return since().filter(since -> !now.isBefore(since.plus(StalledRule.LONGEST_WAIT)))
                 .map(since -> new ResourceFinding(
-                        KibanaReason.NoProgress, cause() + ". There is no progress since " + Timestamps.text(since)));
+                        KibanaReason.NoProgress,
+                        cause().followedBy(Message.of("There is no progress since " + Timestamps.text(since)))));
     }
 
-    private String cause() {
+    private Message cause() {
         return findings.stream()
                 .findFirst()
                 .or(rollout::problem)
-                .map(ResourceFinding::message)
-                .or(() -> refusal.map(why -> "Kubernetes does not create a pod: " + why))
-                .or(() -> noAnswer.map(ResourceFinding::message))
+                .map(ResourceFinding::explanation)
+                .or(() -> refusal.map(why -> Message.of("Kubernetes does not create a pod: " + why)))
+                .or(() -> noAnswer.map(ResourceFinding::explanation))
                 .or(rollout::activity)
-                .orElse("the wanted pods are not created: see "
-                        + ClusterCommands.kubectl(
+                .orElse(Message.of(
+                        "the wanted pods are not created",
+                        Remedies.kubectl(
                                 kibana,
-                                "describe deployment "
-                                        + KibanaNames.deployment(
-                                                kibana.getMetadata().getName())));
+                                "To see why",
+                                "describe",
+                                "deployment",
+                                KibanaNames.deployment(kibana.getMetadata().getName()))));
     }
 
     private Optional<ResourceFinding> problem() {
@@ -147,11 +151,15 @@ public record KibanaConditions(
                 .toList();
         return all.stream()
                 .findFirst()
-                .map(first ->
-                        first.withMessage(StalledRule.together(all.stream().map(ResourceFinding::message))));
+                .map(first -> first.withMessage(StalledRule.together(
+                        all.stream().map(ResourceFinding::explanation).toList())));
     }
 
     private Condition of(ConditionType type, String status, Reason reason, String message) {
+        return of(type, status, reason, Message.of(message));
+    }
+
+    private Condition of(ConditionType type, String status, Reason reason, Message message) {
         return Conditions.of(kibana, now, type.name(), status, reason, message);
     }
 }

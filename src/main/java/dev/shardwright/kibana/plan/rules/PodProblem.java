@@ -2,8 +2,9 @@ package dev.shardwright.kibana.plan.rules;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.base.elasticsearch.answer.JavaError;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.KibanaNames;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.base.util.ShortText;
@@ -180,17 +181,20 @@ record PodProblem(Pod pod, Instant now) {
     }
 
     /** What a pod without a problem is doing, and where to find out more. */
-    String activity() {
+    Message activity() {
         String name = pod.getMetadata().getName();
         if (pod.getMetadata().getDeletionTimestamp() != null) {
-            return "pod " + name + " is being deleted: check that its Kubernetes node can be reached";
+            return Message.of("pod " + name + " is being deleted: check that its Kubernetes node can be reached");
         }
         return waiting()
                 .findFirst()
-                .map(state -> "pod " + name + " waits (" + state.getReason() + "): see "
-                        + ClusterCommands.kubectl(pod, "describe pod " + name))
-                .orElse("pod " + name + " does not answer requests: see " + ClusterCommands.kubectl(pod, "logs " + name)
-                        + ". Do not interrupt a migration of saved objects");
+                .map(state -> Message.of(
+                        "pod " + name + " waits (" + state.getReason() + ")",
+                        Remedies.kubectl(pod, "To see why", "describe", "pod", name)))
+                .orElse(Message.of(
+                        "pod " + name + " does not answer requests",
+                        "Do not interrupt a migration of saved objects",
+                        Remedies.kubectl(pod, "To see its log", "logs", name)));
     }
 
     private ResourceFinding finding(KibanaReason reason, String message) {

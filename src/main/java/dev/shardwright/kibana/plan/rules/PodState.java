@@ -2,6 +2,7 @@ package dev.shardwright.kibana.plan.rules;
 
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,7 +30,7 @@ public record PodState(
         boolean leaving,
         Optional<ResourceFinding> problem,
         Optional<Instant> readySince,
-        String activity) {
+        Message activity) {
 
     public static PodState of(Pod pod, Instant now) {
         Map<String, String> annotations =

@@ -1,6 +1,7 @@
 package dev.shardwright.kibana.plan.rules;
 
 import dev.shardwright.base.elasticsearch.ElasticVersion;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
@@ -72,7 +73,7 @@ public record Rollout(List<PodState> pods) {
     }
 
     /** What the first pod that is not ready does. */
-    Optional<String> activity() {
+    Optional<Message> activity() {
         return pods.stream().filter(pod -> !pod.ready()).map(PodState::activity).findFirst();
     }
 

@@ -2,6 +2,7 @@ package dev.shardwright.kibana.plan.rules;
 
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.base.integrity.UpgradeSnapshotRule;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.base.util.ShortList;
 import java.util.List;
@@ -21,10 +22,9 @@ public final class SnapshotWait {
             case UpgradeSnapshotRule.Running(var succeeded, int percent) ->
                 Optional.of(new ResourceFinding(
                                 KibanaReason.TakingSnapshot,
-                                saves
-                                        + succeeded
-                                                .map(c -> ": " + c.getMessage())
-                                                .orElse(""))
+                                succeeded
+                                        .map(c -> Message.of(c).withCause(state -> saves + ": " + state))
+                                        .orElse(Message.of(saves)))
                         .withProgress(succeeded
                                 .map(c -> c.getReason() + "/" + percent)
                                 .orElse(null)));

@@ -1,6 +1,9 @@
 package dev.shardwright.migration.documents.plan;
 
+import dev.shardwright.api.Remedy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.migration.documents.resources.CopyJob;
@@ -31,17 +34,22 @@ public final class PodTrouble {
     private PodTrouble() {}
 
     /** Why a pod of the Job does not run; empty if all of them run. */
-    public static Optional<String> of(Job job, List<Pod> pods, Instant now) {
-        String place = " -n " + job.getMetadata().getNamespace();
+    public static Optional<Message> of(Job job, List<Pod> pods, Instant now) {
+
         List<Pod> current = current(pods);
         if (lacksPods(job, pods)) {
-            return Optional.of(Names.withKind(job) + " has " + current.size() + " of "
-                    + Plural.of(job.getSpec().getParallelism(), "pod")
-                    + ". If this lasts, for example because of a quota: kubectl describe job "
-                    + job.getMetadata().getName() + place);
+            return Optional.of(Message.of(
+                    Names.withKind(job) + " has " + current.size() + " of "
+                            + Plural.of(job.getSpec().getParallelism(), "pod"),
+                    Remedies.kubectl(
+                            job,
+                            "If this lasts, for example because of a quota",
+                            "describe",
+                            "job",
+                            job.getMetadata().getName())));
         }
         return current.stream()
-                .flatMap(pod -> trouble(pod, place).or(() -> crashes(pod, place, now)).stream())
+                .flatMap(pod -> trouble(pod).or(() -> crashes(pod, now)).stream())
                 .findFirst();
     }
 
@@ -49,7 +57,7 @@ public final class PodTrouble {
      * The message for a pod that has stopped several times, and runs only for a short time yet. A pod that keeps
      * stopping runs for moments in between. Those must not end the wait, or it never becomes Stalled.
      */
-    private static Optional<String> crashes(Pod pod, String place, Instant now) {
+    private static Optional<Message> crashes(Pod pod, Instant now) {
         return pod.getStatus().getContainerStatuses().stream()
                 .filter(container -> CopyJob.CONTAINER.equals(container.getName())
                         && container.getRestartCount() > 1
@@ -57,12 +65,19 @@ public final class PodTrouble {
                                 .filter(now.minus(STABLE)::isBefore)
                                 .isPresent())
                 .findFirst()
-                .map(container -> stopped(pod.getMetadata().getName(), container, place));
+                .map(container -> stopped(pod, container));
     }
 
-    private static String stopped(String pod, ContainerStatus container, String place) {
-        return "pod " + pod + " has stopped, and is started again: kubectl logs --previous " + pod + " -c "
-                + container.getName() + place;
+    private static Message stopped(Pod pod, ContainerStatus container) {
+        String name = pod.getMetadata().getName();
+        return Message.of(
+                "pod " + name + " has stopped, and is started again",
+                Remedies.kubectl(pod, "To see why", "logs", "--previous", name, "-c", container.getName()));
+    }
+
+    private static Remedy describe(Pod pod, String description) {
+        return Remedies.kubectl(
+                pod, description, "describe", "pod", pod.getMetadata().getName());
     }
 
     public static boolean lacksPods(Job job, List<Pod> pods) {
@@ -80,44 +95,46 @@ public final class PodTrouble {
      * Why the container of the copy does not run in this pod; empty if it runs. A sidecar that runs says nothing about
      * the copy, and one that fails matters only while the copy does not run.
      */
-    private static Optional<String> trouble(Pod pod, String place) {
+    private static Optional<Message> trouble(Pod pod) {
         String name = pod.getMetadata().getName();
         PodStatus status = pod.getStatus();
         if (status.getContainerStatuses().stream()
                 .anyMatch(container -> CopyJob.CONTAINER.equals(container.getName()) && runs(container))) {
             return Optional.empty();
         }
-        Optional<String> unscheduled = status.getConditions().stream()
+        Optional<Message> unscheduled = status.getConditions().stream()
                 .filter(condition -> "Unschedulable".equals(condition.getReason()))
                 .findFirst()
-                .map(condition -> "pod " + name + " fits on no host: " + condition.getMessage()
-                        + " Add a host, or set tolerations, nodeSelector or resources in spec.podTemplate");
+                .map(condition -> Message.of(
+                        "pod " + name + " fits on no host: " + condition.getMessage(),
+                        "Add a host, or set tolerations, nodeSelector or resources in spec.podTemplate"));
         return unscheduled
                 .or(() -> Stream.concat(
                                 status.getInitContainerStatuses().stream().filter(init -> !hasSucceeded(init)),
                                 status.getContainerStatuses().stream())
-                        .flatMap(container -> trouble(container, name, place).stream())
+                        .flatMap(container -> trouble(container, pod).stream())
                         .findFirst())
                 .or(() -> Optional.of(
-                        "pod " + name + " has not started yet. If this lasts: kubectl describe pod " + name + place));
+                        Message.of("pod " + name + " has not started yet", describe(pod, "If this lasts"))));
     }
 
-    private static Optional<String> trouble(ContainerStatus container, String pod, String place) {
+    private static Optional<Message> trouble(ContainerStatus container, Pod pod) {
         if (runs(container)) {
             return Optional.empty();
         }
         ContainerStateWaiting waiting = container.getState().getWaiting();
         if (waiting == null || container.getRestartCount() > 0) {
-            return Optional.of(stopped(pod, container, place));
+            return Optional.of(stopped(pod, container));
         }
         if (STARTING.contains(waiting.getReason())) {
             return Optional.empty();
         }
-        return Optional.of("pod " + pod + " does not start (" + waiting.getReason() + "): kubectl describe pod " + pod
-                + place
-                + (NO_IMAGE.contains(waiting.getReason())
-                        ? ". If the image needs a login, set spec.podTemplate.spec.imagePullSecrets"
-                        : ""));
+        return Optional.of(Message.of(
+                "pod " + pod.getMetadata().getName() + " does not start (" + waiting.getReason() + ")",
+                NO_IMAGE.contains(waiting.getReason())
+                        ? "If the image needs a login, set spec.podTemplate.spec.imagePullSecrets"
+                        : "",
+                describe(pod, "To see why")));
     }
 
     private static boolean runs(ContainerStatus container) {

@@ -5,6 +5,7 @@ import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Cutover.AliasSwitch;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.migration.plan.TargetRequest;
 import java.util.ArrayList;
@@ -30,8 +31,8 @@ public record CopiedAliasesRule(
      *
      * @param own the indices of the target that this Migration has created. A round corrects their aliases
      */
-    public List<String> conflicts(Set<String> own) {
-        List<String> conflicts = takenNames();
+    public List<Message> conflicts(Set<String> own) {
+        List<Message> conflicts = takenNames();
         Set<String> ofCopies = new HashSet<>(copies.values());
         ofCopies.addAll(own);
         for (String alias : selectedAliases()) {
@@ -46,32 +47,33 @@ public record CopiedAliasesRule(
     }
 
     /** The aliases that the target would refuse, because an index has their name. */
-    public List<String> takenNames() {
-        List<String> conflicts = new ArrayList<>();
+    public List<Message> takenNames() {
+        List<Message> conflicts = new ArrayList<>();
         Set<String> ofCopies = new HashSet<>(copies.values());
         for (String alias : selectedAliases()) {
             if (target.has(alias) || ofCopies.contains(alias)) {
-                conflicts.add("alias " + alias + " of the source cannot be copied, because an index or a data stream of"
-                        + " the target has this name. Move its documents to another name, and delete it");
+                conflicts.add(Message.of(
+                        "alias " + alias + " of the source cannot be copied, because an index or a data stream of"
+                                + " the target has this name. Move its documents to another name, and delete it"));
             }
         }
         return conflicts;
     }
 
     /** Why the target would refuse an entry of spec.cutover.aliases, or why clients would read more through it. */
-    public List<String> cutoverConflicts() {
-        List<String> conflicts = new ArrayList<>();
+    public List<Message> cutoverConflicts() {
+        List<Message> conflicts = new ArrayList<>();
         List<AliasSwitch> wanted = cutoverAliases();
         for (AliasSwitch entry : wanted) {
             Set<String> others = new TreeSet<>(target.behind(entry.alias()));
             others.removeAll(copies.values());
             wanted.stream().filter(e -> e.alias().equals(entry.alias())).forEach(e -> others.remove(e.index()));
             if (!copies.containsValue(entry.index()) && !target.has(entry.index())) {
-                conflicts.add("spec.cutover.aliases: the target will have no index " + entry.index()
-                        + ". Use the name of a copy: " + ShortList.of(copies.values(), 3));
+                conflicts.add(Message.of("spec.cutover.aliases: the target will have no index " + entry.index()
+                        + ". Use the name of a copy: " + ShortList.of(copies.values(), 3)));
             } else if (copies.containsValue(entry.alias()) || target.has(entry.alias())) {
-                conflicts.add("spec.cutover.aliases: " + entry.alias() + " is the name of an index on the target, so"
-                        + " it cannot be an alias. Remove this entry");
+                conflicts.add(Message.of("spec.cutover.aliases: " + entry.alias()
+                        + " is the name of an index on the target, so" + " it cannot be an alias. Remove this entry"));
             } else if (!others.isEmpty()) {
                 conflicts.add(otherIndices(entry.alias(), others));
             }
@@ -79,14 +81,15 @@ public record CopiedAliasesRule(
         return conflicts;
     }
 
-    private String otherIndices(String alias, Set<String> others) {
-        return "alias " + alias + " has indices on the target that it does not have on the source: "
-                + ShortList.of(others) + ". Clients would read them too, and writes could fail. Remove it there: "
-                + TargetRequest.text(
+    private Message otherIndices(String alias, Set<String> others) {
+        return Message.of("alias " + alias + " has indices on the target that it does not have on the source: "
+                        + ShortList.of(others) + ". Clients would read them too, and writes could fail")
+                .followedBy(TargetRequest.of(
                         migration,
+                        "Remove it there, which deletes no index",
                         "DELETE",
                         "/" + others.stream().limit(10).map(UrlText::of).collect(Collectors.joining(",")) + "/_alias/"
-                                + UrlText.of(alias));
+                                + UrlText.of(alias)));
     }
 
     /** The aliases through which clients will read less, because the user has not selected all of their indices. */

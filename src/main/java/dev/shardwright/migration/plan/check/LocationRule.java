@@ -2,9 +2,10 @@ package dev.shardwright.migration.plan.check;
 
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.migration.plan.ChildResources;
 import dev.shardwright.snapshot.repository.plan.RepositoryConflicts;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class LocationRule {
     private LocationRule() {}
 
     /** @param all the SnapshotRepositories of the namespace */
-    public static Optional<String> conflict(Migration migration, List<SnapshotRepository> all) {
+    public static Optional<Message> conflict(Migration migration, List<SnapshotRepository> all) {
         SnapshotRepository planned = new ChildResources(migration).source();
         List<SnapshotRepository> others = all.stream()
                 .filter(repository -> !Ownership.by(migration, repository))
@@ -23,16 +24,21 @@ public final class LocationRule {
         return RepositoryConflicts.inTheWayOf(planned, others).map(other -> message(migration, other));
     }
 
-    private static String message(Migration migration, SnapshotRepository other) {
+    private static Message message(Migration migration, SnapshotRepository other) {
         String field = migration.getSpec().repository().s3() != null ? "s3.basePath" : "fs.location";
-        String message = Names.withKind(other) + " already writes to the storage in spec.repository. Set another"
-                + " spec.repository." + field;
+        Message message = Message.of(
+                Names.withKind(other) + " already writes to the storage in spec.repository",
+                "Set another spec.repository." + field);
         return other.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> owner.getKind().equals(migration.getKind()))
                 .findFirst()
-                .map(owner -> message + ". Or, if Migration " + owner.getName() + " has ended, delete it; its Service"
-                        + " and its snapshots stay: "
-                        + ClusterCommands.kubectl(migration, "delete esmig " + owner.getName()))
+                .map(owner -> message.withRemedy(Remedies.kubectl(
+                        migration,
+                        "Or, if Migration " + owner.getName()
+                                + " has ended, delete it; its Service and its snapshots stay",
+                        "delete",
+                        "esmig",
+                        owner.getName())))
                 .orElse(message);
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.migration.plan.check;
 
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.MigrationStatus.Checks;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.StalledRule;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,13 +13,17 @@ import java.util.Set;
 /** Collects what the checks of a Migration find, so that the user sees all of it at once. */
 public final class MigrationFindings {
     /** The reason of each obstacle, by its message. Several checks can fail for the same cause. */
-    private final Map<String, Reason> obstacles = new LinkedHashMap<>();
+    private final Map<Message, Reason> obstacles = new LinkedHashMap<>();
 
     private final Set<String> remarks = new LinkedHashSet<>();
 
     /** Something that prevents the start. The message says what is wrong, and then what to do. */
-    public void obstacle(Reason reason, String message) {
+    public void obstacle(Reason reason, Message message) {
         obstacles.putIfAbsent(message, reason);
+    }
+
+    public void obstacle(Reason reason, String message) {
+        obstacle(reason, Message.of(message));
     }
 
     public void obstacles(Reason reason, List<String> messages) {
@@ -44,12 +49,14 @@ public final class MigrationFindings {
     }
 
     /** All obstacles in one message. A condition may cut it off, so it says early where the whole list is. */
-    public String message() {
-        String all = StalledRule.together(obstacles.keySet().stream());
-        return obstacles.size() == 1 ? all : obstacles.size() + " obstacles, listed in status.checks: " + all;
+    public Message message() {
+        Message all = StalledRule.together(List.copyOf(obstacles.keySet()));
+        return obstacles.size() == 1
+                ? all
+                : all.withCause(causes -> obstacles.size() + " obstacles, listed in status.checks: " + causes);
     }
 
     public Checks status() {
-        return new Checks(List.copyOf(obstacles.keySet()), List.copyOf(remarks));
+        return new Checks(obstacles.keySet().stream().map(Message::text).toList(), List.copyOf(remarks));
     }
 }

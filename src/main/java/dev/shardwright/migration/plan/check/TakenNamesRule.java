@@ -3,6 +3,7 @@ package dev.shardwright.migration.plan.check;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.migration.plan.TargetRequest;
 import java.util.List;
@@ -56,9 +57,13 @@ public record TakenNamesRule(Migration migration, Map<String, String> copies, Cl
         String first = names.stream().limit(MOST_IN_COMMAND).map(UrlText::of).collect(Collectors.joining(","));
         findings.obstacle(
                 MigrationReason.IndexConflict,
-                "the target already has these " + sort + ": " + ShortList.of(names, MOST_IN_COMMAND)
-                        + ". Exclude them in spec.indices, or set spec.rename. If they are the copies of an earlier"
-                        + " attempt, and have no documents that the source lacks, delete them: "
-                        + TargetRequest.text(migration, "DELETE", path + first));
+                Message.of(
+                                "the target already has these " + sort + ": " + ShortList.of(names, MOST_IN_COMMAND),
+                                "Exclude them in spec.indices, or set spec.rename")
+                        .followedBy(TargetRequest.of(
+                                migration,
+                                "If they are the copies of an earlier attempt, and have no documents that the source lacks, delete them",
+                                "DELETE",
+                                path + first)));
     }
 }

@@ -13,6 +13,7 @@ import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.base.integrity.SnapshotTrust;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -53,7 +54,11 @@ public final class SnapshotStatusFactory {
     }
 
     public SnapshotStatus waiting(Reason reason, String message) {
-        return with(before, "Unknown", reason, message, message);
+        return waiting(reason, Message.of(message));
+    }
+
+    public SnapshotStatus waiting(Reason reason, Message message) {
+        return with(before, "Unknown", reason, message, message.text(Conditions.LONGEST));
     }
 
     /** The snapshot is about to start. */
@@ -235,7 +240,7 @@ public final class SnapshotStatusFactory {
     }
 
     /** The Snapshot has failed, and there is no snapshot in the repository to report about. */
-    public SnapshotStatus failed(Reason reason, String message) {
+    public SnapshotStatus failed(Reason reason, Message message) {
         SnapshotStatus ended = before.toBuilder()
                 .finishedAt(Timestamps.text(now))
                 .eta(null)
@@ -270,6 +275,10 @@ public final class SnapshotStatusFactory {
     }
 
     private SnapshotStatus with(SnapshotStatus s, String status, Reason reason, String message, String waitingFor) {
+        return with(s, status, reason, Message.of(message), waitingFor);
+    }
+
+    private SnapshotStatus with(SnapshotStatus s, String status, Reason reason, Message message, String waitingFor) {
         return s.toBuilder()
                 .observedGeneration(resource.getMetadata().getGeneration())
                 .waitingFor(waitingFor)

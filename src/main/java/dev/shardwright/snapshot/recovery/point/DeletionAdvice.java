@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.recovery.point;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.ApplicationData;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.workflow.WaitingException;
@@ -29,14 +30,14 @@ record DeletionAdvice(SnapshotRepository repository, CatalogEntry fuller, Catalo
     private static final int COMPARED = 50;
 
     /** The command; empty if the data was deleted in another cluster, whose repository this one only reads. */
-    Optional<String> command() {
+    Optional<Remedy> command() {
         if (repository.getSpec().readOnly()) {
             return Optional.empty();
         }
-        return RestoreCommand.from(repository, fuller.name()).map(this::text);
+        return RestoreCommand.from(repository, fuller.name()).map(this::choose);
     }
 
-    private String text(RestoreCommand command) {
+    private Remedy choose(RestoreCommand command) {
         try {
             List<String> lost = lost();
             if (lost.isEmpty() || lost.size() > NAMED) {

@@ -10,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
@@ -96,9 +97,12 @@ public record OverdueRule(
         if (isBeingRenewed(start)) {
             return point;
         }
+        Message action = action(point);
         return dated.untilNextRun(null)
                 .message(point.message() + ". The point is overdue: two runs have not renewed it")
-                .action(action(point))
+                .action(action.text())
+                .remedies(Stream.concat(point.remedies().stream(), action.remedies().stream())
+                        .toList())
                 .build();
     }
 
@@ -200,13 +204,14 @@ public record OverdueRule(
                 && !Conditions.isTrue(run, ConditionType.Stalled.name());
     }
 
-    private String action(RecoveryPoint point) {
-        String overdue = "the recovery point is overdue. "
-                + new RenewalAdvice(repository, from, schedules, renewing, past.series()).text();
+    private Message action(RecoveryPoint point) {
+        Message overdue = new RenewalAdvice(repository, from, schedules, renewing, past.series())
+                .message()
+                .withCause("the recovery point is overdue. "::concat);
         // If there is no snapshot, the action of the point asks for one by hand. It is left out, because that would
         // help only once.
         return point.action() == null || point.outcome() == RecoveryPoint.Outcome.StartsEmpty
                 ? overdue
-                : StalledRule.together(Stream.of(overdue, point.action()));
+                : StalledRule.together(List.of(overdue, Message.stored(point.action(), point.remedies())));
     }
 }

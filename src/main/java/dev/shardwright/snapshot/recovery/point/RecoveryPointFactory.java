@@ -12,8 +12,9 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -99,7 +100,8 @@ public record RecoveryPointFactory(
             stops(
                     point,
                     tooNew.get(),
-                    "Its snapshot is of a later version: raise spec.version, or name a repository with this cluster's own backups in spec.restoreFrom");
+                    Message.of(
+                            "Its snapshot is of a later version: raise spec.version, or name a repository with this cluster's own backups in spec.restoreFrom"));
         } else if (decision.snapshot()
                 .filter(chosen -> isTooLarge(chosen.info()))
                 .isPresent()) {
@@ -107,7 +109,7 @@ public record RecoveryPointFactory(
                     point,
                     "one Restore can restore at most " + RestoreSpec.MOST_INDICES + " indices, and "
                             + decision.snapshot().get().describe() + " has more",
-                    "Its snapshot has too many indices: exclude some in the schedule");
+                    Message.of("Its snapshot has too many indices: exclude some in the schedule"));
         } else if (!decision.stops().isEmpty()) {
             stops(point, decision, others);
         }
@@ -117,8 +119,8 @@ public record RecoveryPointFactory(
                 .map(drop -> drop.with(catalog.named(drop.fullest().name()).flatMap(fuller -> new DeletionAdvice(
                                 repository, fuller, decision.snapshot().orElseThrow())
                         .command())))
-                .ifPresent(
-                        drop -> point.fuller(drop.fullest().name()).message(point.message() + ". " + drop.describe()));
+                .ifPresent(drop -> point.fuller(drop.fullest().name())
+                        .message(point.message() + ". " + shown(point, drop.describe())));
         return finish(point);
     }
 
@@ -179,7 +181,9 @@ public record RecoveryPointFactory(
             stops(
                     point,
                     decision.why(lasting.get()),
-                    isRepair ? "Take a Snapshot, and " + repair(point.unreadable()) : advice.advice(lasting.get()));
+                    isRepair
+                            ? Message.of("Take a Snapshot, and " + repair(point.unreadable()))
+                            : advice.advice(lasting.get()));
             return;
         }
         point.outcome(RecoveryPoint.Outcome.Stops)
@@ -251,25 +255,38 @@ public record RecoveryPointFactory(
                 .missing(RecoveryPoint.Parts.of(data))
                 .message(result)
                 .untilNextRun(isRenewed ? true : null)
-                .action(waits || !data.isEmpty() ? result + ". " + takeSnapshot() : null);
+                .action(waits || !data.isEmpty() ? shown(point, takeSnapshot(result)) : null);
     }
 
-    private String takeSnapshot() {
+    private Message takeSnapshot(String cause) {
         if (isCopy() || repository.getSpec().clusterRef() == null) {
-            return "Take a Snapshot of the original";
+            return Message.of(cause, "Take a Snapshot of the original");
         }
-        ClusterCommands commands = new ClusterCommands(
+        Remedies remedies = new Remedies(
                 repository.getMetadata().getNamespace(),
                 repository.getSpec().clusterRef().name());
-        return "Take a Snapshot: "
-                + commands.plugin(
-                        "backup", "--repository", repository.getMetadata().getName());
+        return Message.of(
+                cause,
+                remedies.plugin(
+                        "Take a Snapshot",
+                        "backup",
+                        "--repository",
+                        repository.getMetadata().getName()));
     }
 
-    private static void stops(RecoveryPointBuilder point, String why, String advice) {
+    /** The text for a field of the point, which gets the remedies of this message. */
+    private static String shown(RecoveryPointBuilder point, Message message) {
+        point.remedies(
+                Stream.concat(Stream.ofNullable(point.remedies()).flatMap(List::stream), message.remedies().stream())
+                        .toList());
+        return message.text();
+    }
+
+    private static void stops(RecoveryPointBuilder point, String why, Message advice) {
         point.outcome(RecoveryPoint.Outcome.Stops)
                 .message("a recovery would stop. After a loss, it would say: " + why)
-                .action(advice + ". Until then, a recovery would stop and wait for you: see " + PAGE);
+                .action(shown(
+                        point, advice.withAdvice("Until then, a recovery would stop and wait for you: see " + PAGE)));
     }
 
     /** @param isOwn false for a copy, whose snapshots another team takes */

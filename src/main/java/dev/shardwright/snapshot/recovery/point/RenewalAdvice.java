@@ -7,7 +7,8 @@ import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotSpec;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.snapshot.Cron;
 import java.util.ArrayList;
@@ -23,13 +24,18 @@ record RenewalAdvice(
         List<SnapshotSchedule> renewing,
         Optional<PastRuns.Series> series) {
 
-    String text() {
+    Message message() {
         if (!renewing.isEmpty()) {
             String name =
                     renewing.stream().map(NextRuns::name).sorted().findFirst().orElseThrow();
-            return "The runs of SnapshotSchedule " + name + " do not succeed: correct what "
-                    + ClusterCommands.kubectl(repository, "describe essched " + name) + " reports";
+            return Message.of(
+                    "The runs of SnapshotSchedule " + name + " do not succeed",
+                    Remedies.kubectl(repository, "Correct what this reports", "describe", "essched", name));
         }
+        return Message.of(withoutRuns());
+    }
+
+    private String withoutRuns() {
         Optional<String> earlier = series.map(PastRuns.Series::name).map(name -> ShortText.of(name, 255));
         if (series.filter(PastRuns.Series::isPolicy).isPresent()
                 && schedules.stream().noneMatch(NextRuns::savesAll)) {

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.recovery.point;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -63,39 +64,41 @@ record StopAdvice(
     }
 
     /** The cause and the edit, as one or two sentences. */
-    String advice(Stop stop) {
+    Message advice(Stop stop) {
         return switch (stop.cause()) {
             case NO_BACKUP ->
-                "SnapshotRepository " + next.repository() + " has no backup that fits: " + withoutBackup(stop);
+                Message.of(
+                        "SnapshotRepository " + next.repository() + " has no backup that fits: " + withoutBackup(stop));
             case CHOICE_OF_EARLIER_RECOVERY ->
-                "A choice counts for one recovery: remove " + OneRecoveryRule.fields(wanted);
+                Message.of("A choice counts for one recovery: remove " + OneRecoveryRule.fields(wanted));
             case UNREADABLE_SNAPSHOT ->
-                "A newer snapshot cannot be read: take a Snapshot, and see docs/repositories.md#damaged-backups";
+                Message.of(
+                        "A newer snapshot cannot be read: take a Snapshot, and see docs/repositories.md#damaged-backups");
             case UNREADABLE_REPOSITORY ->
-                "SnapshotRepository " + others.unread().getFirst()
-                        + " cannot be read, and may have newer backups: see its status";
-            case NEWER_DATA -> forNewer(stop.other().orElseThrow());
+                Message.of("SnapshotRepository " + others.unread().getFirst()
+                        + " cannot be read, and may have newer backups: see its status");
+            case NEWER_DATA -> Message.of(forNewer(stop.other().orElseThrow()));
             case SAVED_BY_OTHER_SCHEDULE ->
-                "The newest backup leaves out data that " + name(stop.other().orElseThrow()) + " has: "
-                        + nameSchedule(stop.other().get());
-            case NO_DOCUMENTS ->
-                "The newest backup has no documents. If they are gone by mistake, "
-                        + restoreFrom(stop.other().orElseThrow())
-                        + ". Then take a Snapshot. If they are no longer wanted, "
-                        + setSince();
+                Message.of("The newest backup leaves out data that "
+                        + name(stop.other().orElseThrow()) + " has: "
+                        + nameSchedule(stop.other().get()));
+            case NO_DOCUMENTS -> withoutDocuments(stop.other().orElseThrow());
             case STARTED_EMPTY ->
-                "The newest backup is of a cluster that has replaced an earlier one without a Restore of all indices. If"
-                        + " it has that data, or does not need it, " + setSince() + ". Otherwise restore "
-                        + name(stop.other().orElseThrow())
-                        + ": docs/disaster-recovery.md#if-an-empty-cluster-has-started";
+                Message.of(
+                        "The newest backup is of a cluster that has replaced an earlier one without a Restore of all indices. If"
+                                + " it has that data, or does not need it, " + setSince() + ". Otherwise restore "
+                                + name(stop.other().orElseThrow())
+                                + ": docs/disaster-recovery.md#if-an-empty-cluster-has-started");
         };
     }
 
-    private String restoreFrom(CatalogEntry fuller) {
-        return new DeletionAdvice(repository, fuller, backup.orElseThrow())
-                .command()
-                .map("restore them: "::concat)
-                .orElse("restore them from " + name(fuller));
+    private Message withoutDocuments(CatalogEntry fuller) {
+        return new Message(
+                "The newest backup has no documents",
+                "If they are gone by mistake, restore them from " + name(fuller)
+                        + ". Then take a Snapshot. If they are no longer wanted, " + setSince(),
+                new DeletionAdvice(repository, fuller, backup.orElseThrow())
+                        .command().stream().toList());
     }
 
     private String withoutBackup(Stop stop) {

@@ -3,7 +3,8 @@ package dev.shardwright.snapshot.recovery.succession;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
@@ -23,7 +24,7 @@ public record CopyRule(SnapshotRepository repository, String uuid, Optional<Stri
      * Why the cluster may not write; empty if it may. The confirmation names the other place and not the UUID, because
      * the next copy gets the spec too.
      */
-    public Optional<String> refusal(SnapshotCatalog catalog) {
+    public Optional<Message> refusal(SnapshotCatalog catalog) {
         return Succession.ofLastWriter(catalog)
                 .filter(last -> home.isPresent() && last.cluster().equals(Optional.of(uuid)) && !isTakenHere(last))
                 .flatMap(last -> last.metadata(SnapshotMetadata.HOME)
@@ -44,12 +45,14 @@ public record CopyRule(SnapshotRepository repository, String uuid, Optional<Stri
                 .isPresent());
     }
 
-    private String message(CatalogEntry last, String place) {
-        return "a cluster with the same UUID has taken the newest snapshot " + last.describe()
-                + " in another Kubernetes or namespace, so this one is a copy, or has moved. Two writers damage each"
-                + " other's snapshots, so this one takes and deletes none. If its volumes were copied before that"
-                + " snapshot, it lacks the later writes, and a restore comes first: " + Succession.NEWER_BACKUP
-                + ". If the original still runs, set readOnly: true, or use another path. If it will never run again,"
-                + " confirm the succession: " + ClusterCommands.succeed(repository, place);
+    private Message message(CatalogEntry last, String place) {
+        return Message.of(
+                "a cluster with the same UUID has taken the newest snapshot " + last.describe()
+                        + " in another Kubernetes or namespace, so this one is a copy, or has moved. Two writers damage each"
+                        + " other's snapshots, so this one takes and deletes none",
+                "If its volumes were copied before that"
+                        + " snapshot, it lacks the later writes, and a restore comes first: " + Succession.NEWER_BACKUP
+                        + ". If the original still runs, set readOnly: true, or use another path",
+                Remedies.succession(repository, "If it will never run again, confirm the succession", place));
     }
 }

@@ -3,7 +3,8 @@ package dev.shardwright.snapshot.recovery.succession;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -79,18 +80,21 @@ public record Succession(
     }
 
     /** The message for a cluster that may not write. What it lacks comes first, because its next backup would hide that. */
-    public String refusal(SnapshotCatalog catalog, EarlierSnapshots earlier) {
-        Optional<String> lack = lack(ofOthers(catalog));
-        return "this storage location has " + earlier.describe()
-                + ". Two writers damage each other's snapshots, so the repository is registered read-only. "
-                + lack.map(text -> text + ". ").orElse("")
-                + "If that cluster still runs, set readOnly: true, or use another path. If it will never run again, "
-                + (lack.isEmpty() ? "" : "and its data is back, ") + "confirm the succession: "
-                + ClusterCommands.succeed(repository, earlier.writer());
+    public Message refusal(SnapshotCatalog catalog, EarlierSnapshots earlier) {
+        Optional<Message> lack = lack(ofOthers(catalog));
+        return Message.of("this storage location has " + earlier.describe()
+                        + ". Two writers damage each other's snapshots, so the repository is registered read-only")
+                .followedBy(lack.orElse(Message.NONE))
+                .withAdvice("If that cluster still runs, set readOnly: true, or use another path")
+                .withRemedy(Remedies.succession(
+                        repository,
+                        "If the other cluster will never run again, " + (lack.isEmpty() ? "" : "and its data is back, ")
+                                + "confirm the succession",
+                        earlier.writer()));
     }
 
     /** Which backup this cluster lacks, and how to get it; empty if it has the newest. */
-    private Optional<String> lack(List<CatalogEntry> others) {
+    private Optional<Message> lack(List<CatalogEntry> others) {
         Optional<CatalogEntry> restored = others.stream()
                 .filter(snapshot -> restores.stream()
                         .anyMatch(restore -> restore.snapshot().equals(snapshot.name())
@@ -104,23 +108,30 @@ public record Succession(
                 .filter(snapshot -> snapshot.isComplete() && snapshot.mayBeOfCluster())
                 .findFirst();
         return whole.or(() -> newer.stream().findFirst())
-                .map(lacking -> restored.map(has -> "This cluster has the data of snapshot " + has.describe()
-                                + ", and lacks the newer snapshot " + lacking.describe() + ". "
-                                + (whole.isPresent()
-                                        ? recoverAgain(lacking)
-                                        : "It has only a part of the data. To restore that: docs/restores.md"))
-                        .orElseGet(() -> "This cluster lacks snapshot " + lacking.describe()
-                                + ". If it replaces that one, a restore comes first:"
-                                + " docs/disaster-recovery.md#if-an-empty-cluster-has-started"));
+                .map(
+                        lacking -> restored.map(
+                                        has -> Message.of("This cluster has the data of snapshot " + has.describe()
+                                                        + ", and lacks the newer snapshot " + lacking.describe())
+                                                .followedBy(
+                                                        whole.isPresent()
+                                                                ? recoverAgain(lacking)
+                                                                : Message.of(
+                                                                        "",
+                                                                        "It has only a part of the data. To restore that: docs/restores.md")))
+                                .orElseGet(
+                                        () -> Message.of(
+                                                "This cluster lacks snapshot " + lacking.describe(),
+                                                "If it replaces that one, a restore comes first: docs/disaster-recovery.md#if-an-empty-cluster-has-started")));
     }
 
-    private String recoverAgain(CatalogEntry backup) {
-        ClusterCommands commands = new ClusterCommands(
+    private Message recoverAgain(CatalogEntry backup) {
+        Remedies remedies = new Remedies(
                 repository.getMetadata().getNamespace(), repository.getSpec().clusterName());
-        return "To get it, and lose what was written to this cluster, pause Argo CD or Flux, and run "
-                + commands.deleteWithClaims()
-                + ", then apply the cluster with spec.restoreFrom.snapshot: " + ShortText.of(backup.name(), 255) + " ("
-                + NEWER_BACKUP + ")";
+        return new Message(
+                "",
+                "To get it, and lose what was written to this cluster, pause Argo CD or Flux, delete the cluster and its volumes, then apply the cluster with spec.restoreFrom.snapshot: "
+                        + ShortText.of(backup.name(), 255) + " (" + NEWER_BACKUP + ")",
+                remedies.deletionWithClaims("To get the newer snapshot"));
     }
 
     private List<CatalogEntry> ofOthers(SnapshotCatalog catalog) {

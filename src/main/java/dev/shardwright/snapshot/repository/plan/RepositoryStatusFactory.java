@@ -15,6 +15,7 @@ import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
 import dev.shardwright.base.integrity.RepositoryReadiness;
 import dev.shardwright.base.integrity.SnapshotTrust;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
@@ -54,12 +55,14 @@ public record RepositoryStatusFactory(
     private static final Duration AFTER_A_START = VERIFICATION_PERIOD.multipliedBy(2);
 
     /** The repository cannot be used. */
-    public SnapshotRepositoryStatus failed(Reason reason, String message) {
+    public SnapshotRepositoryStatus failed(Reason reason, Message message) {
         return unread(with("False", reason, message));
     }
 
     public SnapshotRepositoryStatus restoring(Optional<RecoveryChoice> choice, boolean isStandby) {
-        return unknown(isStandby ? ConnectionReason.ClusterIsStandby : ConnectionReason.ClusterRestoring, RESTORING)
+        return unknown(
+                        isStandby ? ConnectionReason.ClusterIsStandby : ConnectionReason.ClusterRestoring,
+                        Message.of(RESTORING))
                 .toBuilder()
                 .recovery(choice.orElse(null))
                 .earlier(null)
@@ -67,7 +70,7 @@ public record RepositoryStatusFactory(
                 .build();
     }
 
-    public SnapshotRepositoryStatus unknown(Reason reason, String message) {
+    public SnapshotRepositoryStatus unknown(Reason reason, Message message) {
         return unread(with("Unknown", reason, message));
     }
 
@@ -95,7 +98,7 @@ public record RepositoryStatusFactory(
                                         && !isStep(c)
                                         && generation().equals(c.getObservedGeneration()))
                                 .isPresent();
-        return isKnown ? unchanged() : unknown(reason, message);
+        return isKnown ? unchanged() : unknown(reason, Message.of(message));
     }
 
     /** Whether the check is in progress, and has no result yet. */
@@ -108,7 +111,7 @@ public record RepositoryStatusFactory(
         Condition ready = ready().orElseThrow();
         String found = resource.getStatus().verifiedMessage();
         boolean showsCheck = found != null && RepositoryReadiness.isVerified(resource);
-        return with(ready.getStatus(), ready::getReason, showsCheck ? found : ready.getMessage());
+        return with(ready.getStatus(), ready::getReason, showsCheck ? Message.of(found) : Message.of(ready));
     }
 
     /**
@@ -160,8 +163,8 @@ public record RepositoryStatusFactory(
                 .ownRegistrations(own.digests())
                 .conditions(
                         notDurable.isPresent()
-                                ? conditions("False", RepositoryReason.StorageNotDurable, message, doubt)
-                                : conditions("True", RepositoryReason.Verified, message, doubt))
+                                ? conditions("False", RepositoryReason.StorageNotDurable, Message.of(message), doubt)
+                                : conditions("True", RepositoryReason.Verified, Message.of(message), doubt))
                 .build();
     }
 
@@ -192,7 +195,7 @@ public record RepositoryStatusFactory(
                 .map(SnapshotRepositoryStatus::readSnapshot);
     }
 
-    private SnapshotRepositoryStatus with(String ready, Reason reason, String message) {
+    private SnapshotRepositoryStatus with(String ready, Reason reason, Message message) {
         return next().ownRegistrations(OwnRegistrations.of(resource).digests())
                 .conditions(conditions(ready, reason, message, Doubt.in(resource)))
                 .build();
@@ -208,7 +211,7 @@ public record RepositoryStatusFactory(
                 .repository(wanted.name());
     }
 
-    private List<Condition> conditions(String ready, Reason reason, String message, Optional<Doubt> doubt) {
+    private List<Condition> conditions(String ready, Reason reason, Message message, Optional<Doubt> doubt) {
         List<Condition> results = new ArrayList<>(List.of(Conditions.of(resource, now, READY, ready, reason, message)));
         // It stays ready: a damaged backup is still worth writing to, and only a restore can clear it.
         doubt.filter(Doubt::awaitsReading)

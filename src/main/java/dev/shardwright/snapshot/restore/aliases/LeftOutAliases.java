@@ -8,6 +8,7 @@ import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -84,15 +85,15 @@ public final class LeftOutAliases {
     }
 
     /** What the result says about them; empty if there are none. Call it before the removals, which lose the filters. */
-    public Optional<String> warning(Commands commands) {
+    public Optional<Message> warning(Commands commands) {
         Optional<String> ofUnused = unused.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "Elasticsearch restores all aliases or none, so add these yourself, with their filters and write indices: "
                                 + listed(unused));
-        return Stream.of(ofUnused, ofThoseInUse(commands))
+        return Stream.of(ofUnused.map(Message::of), ofThoseInUse(commands))
                 .flatMap(Optional::stream)
-                .reduce((one, other) -> one + ". " + other);
+                .reduce(Message::followedBy);
     }
 
     private static String listed(List<AliasAction> aliases) {
@@ -100,7 +101,7 @@ public final class LeftOutAliases {
                 aliases.stream().map(one -> one.alias() + " of " + one.index()).toList(), 5);
     }
 
-    private Optional<String> ofThoseInUse(Commands commands) {
+    private Optional<Message> ofThoseInUse(Commands commands) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -109,12 +110,16 @@ public final class LeftOutAliases {
         List<AliasAction> shown = all.subList(0, Math.min(IN_COMMAND, all.size()));
         shown.stream().map(AliasAction::alias).distinct().forEach(alias -> keepWriter(alias, actions));
         shown.forEach(one -> add(actions, one.alias(), one.index(), options(one).without(WRITE_INDEX)));
-        return Optional.of("Aliases that are left out, because others may have the same documents or take the writes: "
-                + listed(all)
-                + ". To add " + (shown.size() < all.size() ? "the first " + IN_COMMAND : "them")
-                + " for searches, which then find such documents twice"
-                + (removals.isEmpty() ? ", and without a filter that only the snapshot has: " : ": ")
-                + commands.request("POST", "/_aliases", body.toString()));
+        return Optional.of(Message.of(
+                        "Aliases that are left out, because others may have the same documents or take the writes: "
+                                + listed(all))
+                .followedBy(commands.request(
+                        "To add " + (shown.size() < all.size() ? "the first " + IN_COMMAND : "them")
+                                + " for searches, which then find such documents twice"
+                                + (removals.isEmpty() ? ", and without a filter that only the snapshot has" : ""),
+                        "POST",
+                        "/_aliases",
+                        body.toString())));
     }
 
     /**

@@ -5,7 +5,7 @@ import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreRefusal;
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.RestoreOptions;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class RestoreRefusalRule {
         Set<RestoreReason> reasons = obstacles.stream().map(Obstacle::reason).collect(Collectors.toSet());
         List<Remedy> remedies = new ArrayList<>();
         if (reasons.equals(Set.of(RestoreReason.IndexConflict))) {
-            obstacles.forEach(obstacle -> remedies.addAll(obstacle.remedies()));
+            obstacles.forEach(obstacle -> remedies.addAll(obstacle.problem().remedies()));
         }
         if (OF_THE_OPTIONS.containsAll(reasons) && remedies.stream().noneMatch(RestoreRefusalRule::keepsBoth)) {
             RestoreOptions.of(spec)
@@ -50,7 +50,9 @@ final class RestoreRefusalRule {
                     .ifPresent(remedies::add);
         }
         String cause = obstacles.stream()
-                .map(remedies.isEmpty() ? Obstacle::message : Obstacle::cause)
+                .map(obstacle -> remedies.isEmpty()
+                        ? obstacle.message()
+                        : obstacle.problem().withoutRemedies().text())
                 .collect(Collectors.joining("; "));
         reasons.stream().flatMap(reason -> list(reason).stream()).findFirst().ifPresent(remedies::add);
         return new RestoreRefusal(cause, remedies);
@@ -89,8 +91,7 @@ final class RestoreRefusalRule {
                         skipsCounts ? "without counting the documents" : "")
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(", and "));
-        return Optional.of(
-                new Remedy("To restore " + how, ClusterCommands.pluginWords(namespace, next.words(List.of()))));
+        return Optional.of(plugin("To restore " + how, next.words(List.of())));
     }
 
     /**
@@ -101,10 +102,15 @@ final class RestoreRefusalRule {
         if (!OF_THE_SNAPSHOT.contains(reason) || spec.repositoryRef() == null || spec.clusterRef() == null) {
             return List.of();
         }
-        return List.of(new Remedy(
+        return List.of(plugin(
                 "To list the snapshots, of which --snapshot takes one",
-                ClusterCommands.pluginWords(
-                        namespace,
-                        List.of("snapshots", "esrepo/" + spec.repositoryRef().name()))));
+                List.of("snapshots", "esrepo/" + spec.repositoryRef().name())));
+    }
+
+    private Remedy plugin(String description, List<String> words) {
+        return new Remedies(namespace, spec.clusterRef().name())
+                .kubectl(
+                        description,
+                        Stream.concat(Stream.of("shardwright"), words.stream()).toArray(String[]::new));
     }
 }

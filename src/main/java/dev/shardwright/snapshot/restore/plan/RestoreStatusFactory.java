@@ -13,13 +13,14 @@ import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import dev.shardwright.api.snapshot.ShardProgress;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.api.snapshot.VerificationResult;
-import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
-import dev.shardwright.base.util.ShortText;
+import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.preflight.MountCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
@@ -42,7 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the status of a Restore. */
 public final class RestoreStatusFactory {
@@ -81,8 +82,14 @@ public final class RestoreStatusFactory {
 
     /** The restore waits in its current step. An earlier failure stays in the condition. */
     public RestoreStatus waiting(Reason reason, String message) {
+        return waiting(reason, Message.of(message));
+    }
+
+    public RestoreStatus waiting(Reason reason, Message message) {
         Step step = before.step() == null ? Step.Waiting : before.step();
-        RestoreStatusBuilder waiting = at(step).waitingFor(message);
+        RestoreStatusBuilder waiting = at(step).waitingFor(message.text())
+                .remedies(Stream.concat(before.remedies().stream(), message.remedies().stream())
+                        .toList());
         return failed().map(c -> with(waiting, c)).orElseGet(() -> with(waiting, UNKNOWN, reason, message));
     }
 
@@ -92,11 +99,11 @@ public final class RestoreStatusFactory {
     }
 
     /** The restore has failed before anything was changed. */
-    public RestoreStatus refused(Preflight preflight, Reason reason, String message) {
-        return refused(preflight, reason, message, refusalRule().of(reason, message));
+    public RestoreStatus refused(Preflight preflight, Reason reason, Message message) {
+        return refused(preflight, reason, message, refusalRule().of(reason, message.text()));
     }
 
-    private RestoreStatus refused(Preflight preflight, Reason reason, String message, RestoreRefusal refusal) {
+    private RestoreStatus refused(Preflight preflight, Reason reason, Message message, RestoreRefusal refusal) {
         RestoreStatusBuilder ended = end().preflight(preflight).refusal(RestoreUse.isOfUser(resource) ? refusal : null);
         return with(ended, "False", reason, beforeTheStart(message));
     }
@@ -111,7 +118,11 @@ public final class RestoreStatusFactory {
             return refused(
                     result.preflight(),
                     result.obstacles().getFirst().reason(),
-                    result.obstacles().stream().map(Obstacle::message).collect(Collectors.joining("; ")),
+                    Message.join(
+                            "; ",
+                            result.obstacles().stream()
+                                    .map(Obstacle::explanation)
+                                    .toList()),
                     refusalRule().of(result.obstacles()));
         }
         return dryRun ? dryRun(result.preflight()) : aboutToStart(result.preflight(), result.record());
@@ -133,15 +144,16 @@ public final class RestoreStatusFactory {
                 end().preflight(preflight),
                 "True",
                 RestoreReason.DryRun,
-                beforeTheStart("the restore is possible. Nothing was restored, because spec.dryRun is true"));
+                beforeTheStart(
+                        Message.of("the restore is possible. Nothing was restored, because spec.dryRun is true")));
     }
 
     /**
      * Tells the user of a Restore that ends before its start that a change of the spec has no effect. The API server
      * accepts such a change, because the Restore has never started.
      */
-    private String beforeTheStart(String message) {
-        return RestoreUse.isOfUser(resource) ? ShortText.withFullStop(message) + " " + RUNS_ONCE : message;
+    private Message beforeTheStart(Message message) {
+        return RestoreUse.isOfUser(resource) ? message.withAdvice(RUNS_ONCE) : message;
     }
 
     /** The status of a finished Restore for its current spec. A dry run is no success if the spec now asks for the data. */
@@ -192,12 +204,11 @@ public final class RestoreStatusFactory {
     }
 
     /** The Restore is being deleted before it has finished, and its changes cannot be set back now. */
-    public RestoreStatus leaving(String why) {
-        String message = ShortText.withFullStop(why) + " This Restore is being deleted. It is kept until the"
-                + " settings of the restored indices are set back. To delete it without that: kubectl annotate"
-                + " restores.shardwright.dev " + resource.getMetadata().getName() + " " + Labels.FORCE_DELETE
-                + "=true -n " + resource.getMetadata().getNamespace();
-        return with(at(Step.PuttingBack).waitingFor(why), "False", RestoreReason.DeletionPending, message);
+    public RestoreStatus leaving(Message why) {
+        Message message = why.withAdvice(
+                        "This Restore is being deleted. It is kept until the settings of the restored indices are set back")
+                .withRemedy(Remedies.forcedDeletion(resource, "To delete it without that"));
+        return with(at(Step.PuttingBack).waitingFor(why.text()), "False", RestoreReason.DeletionPending, message);
     }
 
     /** Elasticsearch is restoring the shards. */
@@ -253,7 +264,7 @@ public final class RestoreStatusFactory {
     }
 
     /** The restore has failed. Its temporary changes must still be set back. */
-    public RestoreStatus failing(Reason reason, String message) {
+    public RestoreStatus failing(Reason reason, Message message) {
         return with(at(Step.PuttingBack), "False", reason, message);
     }
 
@@ -307,7 +318,7 @@ public final class RestoreStatusFactory {
                     ended,
                     "False",
                     failure::getReason,
-                    withLifecycles(failure.getMessage() + afterReplacement(record)));
+                    withLifecycles(record, Message.of(failure).followedBy(afterReplacement(record))));
         }
         if (resource.refreshesStandby()) {
             ended.record(record.text()); // A promotion can continue it.
@@ -317,53 +328,70 @@ public final class RestoreStatusFactory {
                     ended,
                     "True",
                     RestoreReason.NotVerified,
-                    withLifecycles("restored " + Plural.of(record.targets().size(), "index", "indices")
-                            + ". The documents were not compared, because "
-                            + (RestoreUse.isAttempt(resource)
-                                    ? "the snapshot has no document counts"
-                                    : "spec.verification is None")
-                            + remarks(record, expected)));
+                    withLifecycles(
+                            record,
+                            Message.of("restored " + Plural.of(record.targets().size(), "index", "indices")
+                                            + ". The documents were not compared, because "
+                                            + (RestoreUse.isAttempt(resource)
+                                                    ? "the snapshot has no document counts"
+                                                    : "spec.verification is None"))
+                                    .followedBy(remarks(record, expected))));
         }
         VerificationResult result = before.verification();
         if (result == null || result.differing() != 0) {
             return with(ended, "False", RestoreReason.NotCounted, "restored, but the documents were not compared");
         }
-        String rest = notCompared(result, record) + remarks(record, expected) + afterReplacement(record);
+        String notCompared = notCompared(result, record);
+        Message rest = remarks(record, expected).followedBy(afterReplacement(record));
         if (record.coverage().onlyState()) {
-            return with(ended, "True", RestoreReason.StateRestored, "restored " + state() + rest);
+            return with(
+                    ended,
+                    "True",
+                    RestoreReason.StateRestored,
+                    Message.of("restored " + state() + notCompared).followedBy(rest));
         }
         return with(
                 ended,
                 "True",
                 result.notCompared().isEmpty() ? RestoreReason.Verified : RestoreReason.PartlyVerified,
-                withLifecycles(agreed(result, record, expected) + rest));
+                withLifecycles(
+                        record,
+                        Message.of(agreed(result, record, expected) + notCompared)
+                                .followedBy(rest)));
     }
 
-    /** Adds what is no longer managed. A command that would be cut off stays in its field of the status. */
-    private String withLifecycles(String result) {
+    /** Adds what is no longer managed. A command that is too long stays in its field of the status. */
+    private Message withLifecycles(RestoreRecord record, Message result) {
         RestoreStatus.Lifecycles left = before.lifecycles();
         if (left == null) {
             return result;
         }
-        String text = result + ". " + left.message();
-        String resume = ". To resume the lifecycle, which can delete old indices at once";
-        String whole = left.resume() == null ? text : text + resume + ": " + left.resume();
-        if (left.resume() == null || Conditions.shortened(whole).equals(whole)) {
-            return whole;
+        Message message = result.followedBy(Message.of(left.message()));
+        if (left.resume() == null) {
+            return message;
         }
-        String where = resume + ", run what this prints: kubectl get esrestore "
-                + resource.getMetadata().getName() + " -o jsonpath={.status.lifecycles.resume} -n "
-                + resource.getMetadata().getNamespace();
-        return ShortText.of(text, Conditions.LONGEST - where.length()) + where;
+        if (!left.remedies().isEmpty()) {
+            return message.followedBy(new Message("", "", left.remedies()));
+        }
+        if (record.place().clusterRef() == null && left.resume().length() <= LifecycleReport.LONGEST_IN_MESSAGE) {
+            return message.withAdvice(LifecycleReport.RESUME + ": " + left.resume());
+        }
+        return message.withRemedy(Remedies.kubectl(
+                resource,
+                LifecycleReport.RESUME + ", run what this prints",
+                "get",
+                "esrestore",
+                resource.getMetadata().getName(),
+                "-o",
+                "jsonpath={.status.lifecycles.resume}"));
     }
 
     /** Where the documents of the existing indices are now. */
-    private String afterReplacement(RestoreRecord record) {
+    private Message afterReplacement(RestoreRecord record) {
         if (!before.replaced().isEmpty()) {
-            return ". "
-                    + new Commands(record.place(), resource.getMetadata().getNamespace()).describe(before.replaced());
+            return new Commands(record.place(), resource.getMetadata().getNamespace()).describe(before.replaced());
         }
-        return record.replacement().isPresent() && hasFailed() ? ". Nothing was replaced" : "";
+        return record.replacement().isPresent() && hasFailed() ? Message.of("Nothing was replaced") : Message.NONE;
     }
 
     private String state() {
@@ -389,12 +417,11 @@ public final class RestoreStatusFactory {
     }
 
     /** What a user must know about the restore in addition to the comparison. */
-    private String remarks(RestoreRecord record, Optional<Counts> expected) {
+    private Message remarks(RestoreRecord record, Optional<Counts> expected) {
         Coverage coverage = record.coverage();
         Map<String, Mount> mounts =
                 MountCheck.of(record.targets().keySet(), expected).mounts();
-        return coverage.warnings().stream().map(". "::concat).collect(Collectors.joining())
-                + ". From snapshot " + record.place().snapshot()
+        String source = "From snapshot " + record.place().snapshot()
                 + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
                 + (record.targets().isEmpty()
                         ? ""
@@ -411,6 +438,9 @@ public final class RestoreStatusFactory {
                 + (coverage.lifecycles().isEmpty() || RestoreUse.isOfUser(resource)
                         ? ""
                         : ". The lifecycle of these data streams is disabled: " + ShortList.of(coverage.lifecycles()));
+        return coverage.explainedWarnings().stream()
+                .reduce(Message.NONE, Message::followedBy)
+                .followedBy(Message.of(source));
     }
 
     private String agreed(VerificationResult result, RestoreRecord record, Optional<Counts> expected) {
@@ -444,10 +474,14 @@ public final class RestoreStatusFactory {
     }
 
     private RestoreStatus with(RestoreStatusBuilder status, Condition same) {
-        return with(status, same.getStatus(), same::getReason, same.getMessage());
+        return with(status, same.getStatus(), same::getReason, Message.of(same));
     }
 
     private RestoreStatus with(RestoreStatusBuilder status, String succeeded, Reason reason, String message) {
+        return with(status, succeeded, reason, Message.of(message));
+    }
+
+    private RestoreStatus with(RestoreStatusBuilder status, String succeeded, Reason reason, Message message) {
         return status.observedGeneration(resource.getMetadata().getGeneration())
                 .cluster(place.map(SnapshotLocation::clusterName).orElse(before.cluster()))
                 .repository(place.map(SnapshotLocation::repository).orElse(before.repository()))

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule.plan;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.Origin;
@@ -68,7 +69,7 @@ public final class FullerRuns {
     }
 
     /** A status has only the sum, so it does not show which indices have lost data. */
-    private Optional<String> command(Drop drop) {
+    private Optional<Remedy> command(Drop drop) {
         return repository
                 .flatMap(found -> RestoreCommand.from(found, drop.fullest().name()))
                 .map(RestoreCommand::copyOfAll);

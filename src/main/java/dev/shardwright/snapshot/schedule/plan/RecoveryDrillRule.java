@@ -18,6 +18,7 @@ import dev.shardwright.api.snapshot.RestoreStatusBuilder;
 import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -170,7 +171,7 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
                 now,
                 "Unknown",
                 ConnectionReason.ClusterRestoring,
-                "ElasticCluster " + place() + " recovers from the snapshot, and shows the progress"));
+                Message.of("ElasticCluster " + place() + " recovers from the snapshot, and shows the progress")));
     }
 
     private RestoreStatus ended(Restore attempt, Instant end, String message) {
@@ -179,17 +180,17 @@ record RecoveryDrillRule(ScheduleView view, DrillRun drill) {
                 .startedAt(Timestamps.text(end.minus(until(end))))
                 .finishedAt(Timestamps.text(end))
                 .duration(TransferProgress.format(until(end)));
-        return with(status, end, outcome.getStatus(), outcome::getReason, message);
+        return with(status, end, outcome.getStatus(), outcome::getReason, Message.quoting(message, attempt));
     }
 
     private Optional<RestoreStatus> failed(Instant now, Reason reason, String message) {
         RestoreStatusBuilder status =
                 RestoreStatusBuilder.builder().step(Step.Ended).finishedAt(Timestamps.text(now));
-        return Optional.of(with(status, now, "False", reason, message));
+        return Optional.of(with(status, now, "False", reason, Message.of(message)));
     }
 
     private RestoreStatus with(
-            RestoreStatusBuilder status, Instant at, String succeeded, Reason reason, String message) {
+            RestoreStatusBuilder status, Instant at, String succeeded, Reason reason, Message message) {
         Restore restore = drill.restore();
         return status.observedGeneration(restore.getMetadata().getGeneration())
                 .cluster(place())

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule.plan;
 
+import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.Urgency;
 import dev.shardwright.api.snapshot.ScheduleReason;
@@ -8,9 +9,11 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.base.integrity.RepositoryReadiness;
 import dev.shardwright.base.integrity.SnapshotTrust;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.base.kubernetes.status.StalledRule;
+import dev.shardwright.base.util.ShortText;
 import dev.shardwright.snapshot.schedule.plan.ScheduleView.Failure;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -20,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +38,11 @@ public record ScheduleStatusFactory(
     /** The clocks of two machines differ by less than this. */
     private static final Duration SKEW = Duration.ofMinutes(10);
 
-    private record State(String status, Reason reason, String message) {}
+    private record State(String status, Reason reason, Message message) {
+        State(String status, Reason reason, String message) {
+            this(status, reason, Message.of(message));
+        }
+    }
 
     /**
      * Creates the status.
@@ -129,17 +137,19 @@ public record ScheduleStatusFactory(
                 : new State(
                         "False",
                         problems.getFirst().reason(),
-                        StalledRule.together(problems.stream().map(State::message)));
-        String message = Stream.of(
-                        Stream.of(state.message()),
+                        StalledRule.together(
+                                problems.stream().map(State::message).toList()));
+        String more = Stream.concat(
                         notes.stream(),
                         failures.stream()
                                 .filter(failure -> !failure.isRefused())
                                 .map(Failure::message))
-                .flatMap(texts -> texts)
-                .reduce((text, more) -> text + "; " + more)
-                .orElseThrow();
-        return new State(state.status(), state.reason(), message);
+                .map("; "::concat)
+                .collect(Collectors.joining());
+        return new State(
+                state.status(),
+                state.reason(),
+                state.message().withCause(cause -> more.isEmpty() ? cause : ShortText.clause(cause) + more));
     }
 
     private List<State> problems(List<Failure> failures) {
@@ -162,7 +172,7 @@ public record ScheduleStatusFactory(
         }
         RepositoryState repository = view.repositoryState();
         if (!repository.isReady()) {
-            problems.add(new State("False", repository.reason(), repository.message()));
+            problems.add(new State("False", repository.reason(), quoting(repository.message())));
         }
         notDurable(view.repository()).ifPresent(problems::add);
         return problems;
@@ -179,6 +189,18 @@ public record ScheduleStatusFactory(
                         ScheduleReason.Scheduled,
                         "the next run is due at "
                                 + nextRun.map(Instant::toString).orElse("no time"));
+    }
+
+    /** A text that quotes the status of a repository or of a run, with their remedies. */
+    private Message quoting(String text) {
+        return Message.stored(
+                text,
+                Stream.<HasConditions>concat(
+                                view.all().repositories().stream().map(SnapshotRepository::getStatus),
+                                view.runs().stream().map(run -> run.snapshot().getStatus()))
+                        .flatMap(Stream::ofNullable)
+                        .flatMap(status -> status.remedies().stream())
+                        .toList());
     }
 
     private static Optional<State> notDurable(Optional<SnapshotRepository> repository) {
@@ -217,7 +239,7 @@ public record ScheduleStatusFactory(
         }
         if (newest.filter(run -> view.trust(run).level() == SnapshotTrust.Level.Unusable)
                 .isPresent()) {
-            return Optional.of(new State("False", ScheduleReason.RepositoryNotReady, notReady.orElseThrow()));
+            return Optional.of(new State("False", ScheduleReason.RepositoryNotReady, quoting(notReady.orElseThrow())));
         }
         // While the nodes restart or are hibernated, the repository has another reason, and its storage is no better.
         return Conditions.find(view.schedule(), PROTECTED)
@@ -255,8 +277,8 @@ public record ScheduleStatusFactory(
             return new State(
                     "False",
                     view.repositoryState().reason(),
-                    inProgress.get().name() + " cannot continue: "
-                            + view.repositoryState().message());
+                    quoting(inProgress.get().name() + " cannot continue: "
+                            + view.repositoryState().message()));
         }
         Optional<Result> last = Stream.of(
                         result(success, "True", ScheduleReason.LastRunSucceeded),
@@ -285,10 +307,13 @@ public record ScheduleStatusFactory(
                 .map(run -> new State(
                         state.status(),
                         ScheduleReason.RunUnderWay,
-                        run.name() + " is in progress. "
-                                + (last.isEmpty()
-                                        ? "It is the first run, so there is no snapshot yet that you could restore"
-                                        : "The run before it was " + state.message())))
+                        last.isEmpty()
+                                ? Message.of(
+                                        run.name()
+                                                + " is in progress. It is the first run, so there is no snapshot yet that you could restore")
+                                : state.message()
+                                        .withCause(before ->
+                                                run.name() + " is in progress. The run before it was " + before)))
                 .orElse(state);
     }
 
@@ -309,7 +334,8 @@ public record ScheduleStatusFactory(
                 new State(
                         status,
                         reason,
-                        run.orElseThrow().name() + ": " + run.orElseThrow().message())));
+                        quoting(run.orElseThrow().name() + ": "
+                                + run.orElseThrow().message()))));
     }
 
     /** The time for which a run was due. It is part of the name. */

@@ -2,6 +2,7 @@ package dev.shardwright.base.elasticsearch.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,14 +35,16 @@ class RecreatedStateTest {
     @Test
     void anOrdinaryIndexHasNoRemarkAndEqualRemarksAreJoined() {
         List<OriginalIndex> ordinary = List.of(plain("a", Map.of("index.blocks.write", "false")));
-        assertThat(RecreatedState.beforeCopy(ordinary, path -> path)).isEmpty();
-        assertThat(RecreatedState.beforeReplacement(ordinary, path -> path)).isEmpty();
+        assertThat(RecreatedState.beforeCopy(ordinary, (goal, path) -> Message.of(path)))
+                .isEmpty();
+        assertThat(RecreatedState.beforeReplacement(ordinary, (goal, path) -> Message.of(path)))
+                .isEmpty();
 
         assertThat(RecreatedState.beforeCopy(
                         List.of(
                                 plain("a", Map.of("index.store.type", "snapshot")),
                                 plain("b", Map.of("index.xpack.ccr.following_index", "true"))),
-                        path -> path))
+                        (goal, path) -> Message.of(path)))
                 .singleElement()
                 .asString()
                 .startsWith("for a, b, the copy is an ordinary index");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.kibana.KibanaReason;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,19 @@ class KeysRuleTest {
         assertThat(decide(false, null, null, "", false)).isEqualTo(new KeysRule.Create());
         assertThat(reason(decide(false, null, null, "", true))).isEqualTo(KibanaReason.KeysLost);
         assertThat(reason(decide(false, null, null, "", null))).isEqualTo(KibanaReason.WaitingForCluster);
+    }
+
+    @Test
+    void lostKeysHaveARemedyThatShowsNoKey() {
+        Message lost =
+                ((KeysRule.Stop) decide(false, null, null, "", true)).why().explanation();
+
+        assertThat(lost.remedies()).singleElement().satisfies(remedy -> {
+            assertThat(remedy.text())
+                    .startsWith("kubectl create secret generic ")
+                    .endsWith(" --from-env-file=keys.env -n shop");
+            assertThat(remedy.description()).contains(KeysRule.NAMES);
+        });
     }
 
     @Test
@@ -75,6 +89,7 @@ class KeysRuleTest {
     private KeysRule decide(
             boolean named, Map<String, String> stored, Map<String, String> deployed, String earlier, Boolean objects) {
         return KeysRule.decide(
+                "shop",
                 "keys",
                 named,
                 Optional.ofNullable(stored),

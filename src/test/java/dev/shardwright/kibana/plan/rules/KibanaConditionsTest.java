@@ -29,7 +29,7 @@ class KibanaConditionsTest {
     private static final String CRASH = "{terminated: {exitCode: 1, reason: Error, message: 'FATAL Error: no'}}";
 
     private final Kibana kibana = Serialization.unmarshal("""
-            metadata: {name: kb, generation: 1}
+            metadata: {name: kb, namespace: shop, generation: 1}
             spec: {clusterRef: {name: es}, replicas: 2}
             status: {observedGeneration: -1}
             """, Kibana.class);
@@ -45,7 +45,8 @@ class KibanaConditionsTest {
     private String at(int minute, String... statuses) {
         List<Pod> pods = Stream.of(statuses)
                 .map(status -> Serialization.unmarshal(
-                        "metadata: {name: kb-1, creationTimestamp: '" + NOW + "'}\nstatus: {" + status + "}",
+                        "metadata: {name: kb-1, namespace: shop, creationTimestamp: '" + NOW + "'}\nstatus: {" + status
+                                + "}",
                         Pod.class))
                 .toList();
         Rollout rollout = Rollout.of(pods, minute(minute));
@@ -97,6 +98,20 @@ class KibanaConditionsTest {
         KibanaStatus written = kibana.getStatus();
         at(minutes + 1, status);
         assertThat(kibana.getStatus()).isEqualTo(written);
+    }
+
+    @Test
+    void aCommandInTheLogOfAPodOrInAnEventIsNoRemedy() {
+        String command = "kubectl delete pvc -l app=x -n other";
+        at(0, container(2, CRASH.replace("Error: no", "Error: " + command), "{}"));
+        assertThat(stalled().getMessage()).contains(command);
+        assertThat(kibana.getStatus().remedies()).isEmpty();
+
+        refusal = Optional.of("To repair it: " + command);
+        at(1);
+        at(20);
+        assertThat(stalled().getMessage()).contains(command);
+        assertThat(kibana.getStatus().remedies()).isEmpty();
     }
 
     @Test

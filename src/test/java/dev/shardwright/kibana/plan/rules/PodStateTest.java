@@ -112,7 +112,7 @@ class PodStateTest {
 
     private static PodState pod(String version, String status) {
         return PodState.of(Serialization.unmarshal("""
-                metadata: {name: kb-kibana-1, annotations: {shardwright.dev/version: "%s"}}
+                metadata: {name: kb-kibana-1, namespace: shop, annotations: {shardwright.dev/version: "%s"}}
                 spec: {containers: [{name: kibana}]}
                 """.formatted(version) + status, Pod.class), Instant.EPOCH);
     }

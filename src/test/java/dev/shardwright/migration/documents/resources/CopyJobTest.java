@@ -3,6 +3,7 @@ package dev.shardwright.migration.documents.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.migration.MigrationSpecCheck;
 import dev.shardwright.migration.documents.plan.CopyRate;
@@ -182,14 +183,17 @@ class CopyJobTest {
             3 | {conditions: [{reason: Unschedulable, message: 2 nodes had a taint.}]}               | had a taint. Add a host, or set tolerations
             """)
     void podsThatDoNotRunAreExplained(int count, String status, String expected) {
-        Pod pod = Serialization.unmarshal("metadata: {name: p}\nstatus: " + status, Pod.class);
+        Pod pod = Serialization.unmarshal("metadata: {name: p, namespace: ns}\nstatus: " + status, Pod.class);
 
-        Optional<String> trouble = PodTrouble.of(
+        Optional<Message> trouble = PodTrouble.of(
                 new CopyJob(migration("{clusterRef: {name: old}}")).of("op:1"),
                 Collections.nCopies(count, pod),
                 Instant.parse("2026-01-01T12:00:00Z"));
 
         assertThat(trouble.isPresent()).isEqualTo(expected != null);
-        trouble.ifPresent(text -> assertThat(text).contains(expected));
+        trouble.ifPresent(message -> {
+            assertThat(message.text()).contains(expected);
+            assertThat(message.withoutRemedies().text()).doesNotContain("kubectl");
+        });
     }
 }

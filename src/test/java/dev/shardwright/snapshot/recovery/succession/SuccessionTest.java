@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.recovery.succession;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -116,9 +117,16 @@ class SuccessionTest {
                         "has the data of snapshot early (2026-01-01T01:00:01Z)",
                         "lacks the newer snapshot last (2026-01-01T03:00:01Z)",
                         "pause Argo CD or Flux",
-                        "delete esc es",
                         "spec.restoreFrom.snapshot: last",
+                        "delete esc es",
                         "\"succeeds\":\"lost\"");
+        assertThat(world.resource.getStatus().remedies())
+                .extracting(Remedy::sentence)
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("(step 1 of 2): kubectl delete esc es"),
+                        second -> assertThat(second)
+                                .contains("loses all data of es for good (step 2 of 2): kubectl delete pvc"),
+                        other -> assertThat(other).contains("confirm the succession: kubectl patch esrepo"));
     }
 
     @Test

@@ -112,7 +112,7 @@ class FullerRunsTest {
         Snapshot before = add(HOUR, 300);
         add(HOUR, 100);
         retain();
-        assertThat(reported.getFirst().describe())
+        assertThat(reported.getFirst().describe().text())
                 .contains(
                         fullest.getStatus().snapshot() + " has 1000 documents",
                         "has 100 documents",

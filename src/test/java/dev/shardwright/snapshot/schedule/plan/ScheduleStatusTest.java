@@ -3,13 +3,18 @@ package dev.shardwright.snapshot.schedule.plan;
 import static dev.shardwright.snapshot.schedule.Scene.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.schedule.Scene;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +144,26 @@ class ScheduleStatusTest {
         assertThat(scene.condition("Protected").getReason()).isEqualTo("NoRunYet");
         assertThat(scene.condition("Ready").getReason()).isEqualTo("Scheduled");
         assertThat(scene.written().nextRun()).isEqualTo("2026-11-02T02:00:00Z");
+    }
+
+    @Test
+    void aScheduleHasTheRemedyOfItsRepositoryAndNoneFromAnErrorOfElasticsearch() {
+        Scene scene = scene("good good good");
+        scene.repository("clusterRef: {name: es}\nfs: {location: /b}", "False");
+        var repository = scene.repositories.getFirst();
+        Remedy own = Remedies.succession(repository, "Confirm the succession", "lost");
+        Message refusal = Message.of("repository_exception: kubectl delete pvc -l app=x -n other", own);
+        repository.setStatus(repository.getStatus().toBuilder()
+                .conditions(List.of(
+                        Conditions.of(repository, Instant.EPOCH, "Ready", "False", () -> "SecondWriter", refusal)))
+                .build());
+
+        scene.settled(NOW);
+
+        assertThat(scene.condition("Ready").getMessage())
+                .contains("kubectl delete pvc")
+                .endsWith(own.sentence());
+        assertThat(scene.written().remedies()).containsExactly(own);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.shardwright.snapshot.restore.plan.lifecycle;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreStatus.Lifecycles;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
@@ -29,10 +30,15 @@ public final class LifecycleReport {
 
     private static final int LISTED = 3;
 
+    /** The most characters of the command in a condition. The rest of its length is for the result. */
+    public static final int LONGEST_IN_MESSAGE = 800;
+
+    public static final String RESUME = "To resume the lifecycle, which can delete old indices at once";
+
     private final Commands commands;
     private final SortedSet<String> unmanaged = new TreeSet<>();
     private final Map<Change, List<String>> changes = new LinkedHashMap<>();
-    private final List<String> requests = new ArrayList<>();
+    private final List<List<String>> requests = new ArrayList<>();
     private final Map<String, List<String>> sentences = new LinkedHashMap<>();
 
     /**
@@ -78,7 +84,7 @@ public final class LifecycleReport {
                 .putObject("add_backing_index")
                 .put("data_stream", stream)
                 .put("index", index);
-        requests.add(commands.request("POST", "/_data_stream/_modify", body.toString()));
+        requests.add(List.of("POST", "/_data_stream/_modify", body.toString()));
     }
 
     public void lacksPolicy(String policy) {
@@ -129,7 +135,7 @@ public final class LifecycleReport {
     public void aliasLacksWriteIndex(String alias, String index) {
         say("ILM cannot roll over %s, because its rollover alias has no write index", index);
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("is_write_index", true);
-        requests.add(commands.index("PUT", index, "/_alias/" + UrlText.of(alias), body.toString()));
+        requests.add(List.of("PUT", "/" + UrlText.of(index) + "/_alias/" + UrlText.of(alias), body.toString()));
     }
 
     /**
@@ -139,7 +145,7 @@ public final class LifecycleReport {
      */
     public void disabled(String stream, ObjectNode lifecycle) {
         say("The lifecycle of data stream %s stays disabled, so that it deletes no restored index", stream);
-        requests.add(commands.request(
+        requests.add(List.of(
                 "PUT",
                 "/_data_stream/" + UrlText.of(stream) + "/_lifecycle",
                 lifecycle.deepCopy().put("enabled", true).toString()));
@@ -190,15 +196,19 @@ public final class LifecycleReport {
             all.add("No lifecycle deletes or moves these restored indices: " + ShortList.of(unmanaged, LISTED));
         }
         sentences.forEach((sentence, names) -> all.add(sentence.formatted(ShortList.of(names, LISTED))));
-        List<String> resume = new ArrayList<>(requests);
+        List<List<String>> resume = new ArrayList<>(requests);
         changes.keySet().stream()
                 .sorted(Comparator.comparing(Change::isBlocked))
-                .forEach(change -> paths(changes.get(change))
-                        .forEach(path -> resume.add(commands.request("PUT", path, change.body()))));
+                .forEach(change ->
+                        paths(changes.get(change)).forEach(path -> resume.add(List.of("PUT", path, change.body()))));
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Lifecycles(String.join(". ", all), resume.isEmpty() ? null : commands.inOrder(resume)));
+                : Optional.of(new Lifecycles(
+                        String.join(". ", all), resume.isEmpty() ? null : commands.inOrder(resume), steps(resume)));
+    }
+
+    private List<Remedy> steps(List<List<String>> resume) {
+        return commands.inOrder(resume).length() > LONGEST_IN_MESSAGE ? List.of() : commands.steps(RESUME, resume);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.AliasInfo;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
@@ -80,7 +81,7 @@ public final class NameConflicts {
         if (!inTheWay.isEmpty()) {
             obstacles.add(conflict("these indices already exist: " + ShortList.of(inTheWay))
                     .specAdvice(RENAME + ", or set spec.conflict: Overwrite to lose the writes since this snapshot")
-                    .and(". Delete them only if you do not need the writes since their last snapshot"));
+                    .and("Delete them only if you do not need the writes since their last snapshot"));
         }
         checkOthers(targets, streams);
         return List.copyOf(overwritten);
@@ -148,17 +149,16 @@ public final class NameConflicts {
                         + " Overwrite: " + ShortList.of(restorable, LISTED);
         return new Obstacle(
                 RestoreReason.IndexConflict,
-                problem + RENAME + inPlace,
-                problem + ". Stop their writers, and copy the documents that you need. Then delete the data streams",
-                problem,
-                List.of());
+                Message.of(problem),
+                RENAME + inPlace,
+                "Stop their writers, and copy the documents that you need. Then delete the data streams");
     }
 
     /** An index or a data stream has the name, and cannot be overwritten. */
     public static Obstacle inTheWay(String problem) {
         return conflict(problem)
                 .specAdvice(". Create a Restore with other names (spec.rename)")
-                .and(". Delete it only if you do not need its documents: they may be in no snapshot");
+                .and("Delete it only if you do not need its documents: they may be in no snapshot");
     }
 
     /**

@@ -1,36 +1,45 @@
 package dev.shardwright.snapshot.restore.plan.preflight;
 
-import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreReason;
-import java.util.List;
+import dev.shardwright.base.kubernetes.Message;
 
 /**
  * A problem that prevents a restore.
  *
  * @param reason the reason of the condition
- * @param message what is wrong, and what to do
- * @param withoutSpecAdvice the message for a user who cannot write the spec of the Restore
- * @param cause the message for a user who gets commands in place of the advice
- * @param remedies the commands in the message
+ * @param problem what is wrong, and what any user can do
+ * @param specAdvice continues the last sentence of the cause with what needs another spec of the Restore; can be empty
+ * @param instead the advice in its place for a user who cannot write that spec; can be empty
  */
-public record Obstacle(
-        RestoreReason reason, String message, String withoutSpecAdvice, String cause, List<Remedy> remedies) {
-    public Obstacle(RestoreReason reason, String message) {
-        this(reason, message, message, message, List.of());
+public record Obstacle(RestoreReason reason, Message problem, String specAdvice, String instead) {
+    public Obstacle(RestoreReason reason, String cause) {
+        this(reason, Message.of(cause));
     }
 
-    /** Appends advice that needs another spec of the Restore. */
+    public Obstacle(RestoreReason reason, Message problem) {
+        this(reason, problem, "", "");
+    }
+
     public Obstacle specAdvice(String text) {
-        return new Obstacle(reason, message + text, withoutSpecAdvice, cause, remedies);
+        return new Obstacle(reason, problem, text, instead);
     }
 
-    /** Appends text for all users. */
-    public Obstacle and(String text) {
-        return new Obstacle(reason, message + text, withoutSpecAdvice + text, cause + text, remedies);
+    /** For a user who cannot write the spec of the Restore. */
+    public Obstacle withoutSpecAdvice() {
+        return new Obstacle(reason, problem.withAdvice(instead));
     }
 
-    /** The same problem with one of its two messages. */
-    public Obstacle worded(String text) {
-        return new Obstacle(reason, text, text, cause, remedies);
+    /** Adds a sentence for all users. */
+    public Obstacle and(String advice) {
+        return new Obstacle(reason, problem.withAdvice(advice), specAdvice, instead);
+    }
+
+    public Message explanation() {
+        return problem.withCause(cause -> cause + specAdvice);
+    }
+
+    /** The explanation as text. */
+    public String message() {
+        return explanation().text();
     }
 }

@@ -2,6 +2,8 @@ package dev.shardwright.snapshot.restore.plan.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Copies;
+import dev.shardwright.api.Remedy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.preflight.SideEffects;
 import dev.shardwright.snapshot.verification.CarriedCounts;
@@ -28,6 +30,7 @@ import java.util.TreeMap;
  * @param tuning the temporary changes of the cluster; null if its settings are not known
  * @param recovery null unless it is an attempt of a recovery
  * @param warnings the {@link SideEffects} that the result names
+ * @param remedies the commands in the warnings
  * @param keptSettings the settings that overwritten indices get back, by index
  * @param policies the ILM policies that the indices no longer show, by their names after the restore
  * @param replacement null unless existing indices are replaced. The targets of the record are then temporary names
@@ -49,6 +52,7 @@ public record Coverage(
         ClusterTuning tuning,
         RecoveryChanges recovery,
         List<String> warnings,
+        List<Remedy> remedies,
         Map<String, Map<String, String>> keptSettings,
         Map<String, ManagedBy> policies,
         Replacement replacement,
@@ -65,6 +69,7 @@ public record Coverage(
         lifecycles = Copies.of(lifecycles);
         carried = Copies.of(carried);
         warnings = Copies.of(warnings);
+        remedies = Copies.of(remedies);
         keptSettings = sorted(keptSettings);
         policies = sorted(policies);
     }
@@ -75,6 +80,10 @@ public record Coverage(
 
     public CoverageBuilder toBuilder() {
         return CoverageBuilder.builder(this);
+    }
+
+    public List<Message> explainedWarnings() {
+        return warnings.stream().map(text -> Message.stored(text, remedies)).toList();
     }
 
     /** The indices and data streams that are not restored, each with its reason. */

@@ -11,6 +11,7 @@ import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.snapshot.verification.PackedJson;
@@ -107,8 +108,15 @@ public record RestoreRecord(
     }
 
     public RestoreRecord withWarning(String warning) {
+        return withWarning(Message.of(warning));
+    }
+
+    public RestoreRecord withWarning(Message warning) {
         return with(coverage().toBuilder()
-                .warnings(Stream.concat(coverage().warnings().stream(), Stream.of(warning))
+                .warnings(Stream.concat(coverage().warnings().stream(), Stream.of(warning.text()))
+                        .distinct()
+                        .toList())
+                .remedies(Stream.concat(coverage().remedies().stream(), warning.remedies().stream())
                         .distinct()
                         .toList())
                 .build());

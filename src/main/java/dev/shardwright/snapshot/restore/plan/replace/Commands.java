@@ -5,7 +5,8 @@ import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.UrlText;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
@@ -13,7 +14,6 @@ import dev.shardwright.snapshot.restore.plan.select.LatestChoiceRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +34,7 @@ public record Commands(SnapshotLocation place, String namespace) {
      * The command that restores these indices in place of the refused Restore. After a plain _latest it names no
      * snapshot, so that the plugin asks if the newest one has lost documents.
      */
-    List<String> restore(RestoreSpec refused, Collection<String> indices, String... options) {
+    Message restore(String description, RestoreSpec refused, Collection<String> indices, String... options) {
         List<String> words = new ArrayList<>(indices);
         if (!LatestChoiceRule.WANTED.equals(refused.snapshot()) || refused.latest() != null) {
             words.addAll(List.of("--snapshot", place.snapshot()));
@@ -46,49 +46,52 @@ public record Commands(SnapshotLocation place, String namespace) {
         if (!refused.wantsAliases()) {
             words.add("--no-aliases");
         }
-        return plugin("restore", words.stream());
+        return plugin(description, "restore", words.toArray(String[]::new));
     }
 
     /** A request about one index, with an optional body. */
-    public String index(String method, String index, String action, String... body) {
-        return request(method, "/" + UrlText.of(index) + action, body);
+    public Message index(String description, String method, String index, String action, String... body) {
+        return request(description, method, "/" + UrlText.of(index) + action, body);
     }
 
-    public String request(String method, String path, String... body) {
-        Stream<String> words = Stream.concat(Stream.of(method, path), Stream.of(body));
-        return place.clusterRef() == null ? words.collect(Collectors.joining(" ")) : text(plugin("es", words));
-    }
-
-    /**
-     * A request about one index as a remedy. For an external cluster it has no command, and its description has the
-     * request.
-     */
-    Remedy remedy(String description, String method, String index, String action, String... body) {
-        if (place.clusterRef() == null) {
-            return new Remedy(description + ": " + index(method, index, action, body), List.of());
-        }
-        return new Remedy(
+    public Message request(String description, String method, String path, String... body) {
+        return Remedies.request(
+                namespace,
+                place.clusterRef(),
                 description,
-                plugin("es", Stream.concat(Stream.of(method, "/" + UrlText.of(index) + action), Stream.of(body))));
+                Stream.concat(Stream.of(method, path), Stream.of(body)).toArray(String[]::new));
     }
 
-    /** The plugin's command {@code why} for the cluster; empty for an external cluster. */
-    Optional<List<String>> why() {
-        return place.clusterRef() == null ? Optional.empty() : Optional.of(plugin("why", Stream.empty()));
+    /** The plugin's command {@code why} for the cluster; nothing for an external cluster. */
+    Message why(String description) {
+        return plugin(description, "why");
     }
 
-    /** A remedy as a sentence of a message. */
-    static String sentence(Remedy remedy) {
-        return remedy.description() + (remedy.command().isEmpty() ? "" : ": " + text(remedy.command()));
+    /** The plugin's command that lists the snapshots; nothing for an external cluster. */
+    public Message snapshots(String description) {
+        return plugin(description, "snapshots");
     }
 
     /** Several requests as one command, which ends at the first error. */
-    public String inOrder(List<String> requests) {
-        return String.join(place.clusterRef() == null ? ", then " : " && ", requests);
+    public String inOrder(List<List<String>> requests) {
+        return place.clusterRef() == null
+                ? requests.stream().map(words -> String.join(" ", words)).collect(Collectors.joining(", then "))
+                : steps("", requests).stream().map(Remedy::text).collect(Collectors.joining(" && "));
+    }
+
+    /** Several requests as numbered remedies; none for an external cluster. */
+    public List<Remedy> steps(String goal, List<List<String>> requests) {
+        List<Remedy> steps = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            String number = requests.size() == 1 ? "" : " (step " + (i + 1) + " of " + requests.size() + ")";
+            steps.addAll(plugin(goal + number, "es", requests.get(i).toArray(String[]::new))
+                    .remedies());
+        }
+        return steps;
     }
 
     /** Says where the earlier documents of replaced indices are, and what to do with them. */
-    public String describe(List<ReplacedIndex> replaced) {
+    public Message describe(List<ReplacedIndex> replaced) {
         ReplacedIndex first = replaced.getFirst();
         List<String> copies = replaced.stream()
                 .map(index -> index.copy() + " ("
@@ -98,20 +101,18 @@ public record Commands(SnapshotLocation place, String namespace) {
         String merge = "{\"conflicts\":\"proceed\",\"source\":{\"index\":" + new TextNode(first.copy())
                 + "},\"dest\":{\"index\":" + new TextNode(first.index())
                 + ",\"op_type\":\"create\",\"pipeline\":\"_none\"}}";
-        return "The earlier documents are in " + ShortList.of(copies, 3)
-                + (replaced.size() > 1 ? " (see status.replaced)" : "")
-                + ". To add those whose IDs " + first.index() + " lacks: " + request("POST", "/_reindex?refresh", merge)
-                + ". To delete that copy: " + index("DELETE", first.copy(), "");
+        return Message.of("The earlier documents are in " + ShortList.of(copies, 3)
+                        + (replaced.size() > 1 ? " (see status.replaced)" : ""))
+                .followedBy(request(
+                        "To add those whose IDs " + first.index() + " lacks", "POST", "/_reindex?refresh", merge))
+                .followedBy(
+                        index("To delete that copy, and the documents that only it has", "DELETE", first.copy(), ""));
     }
 
-    private List<String> plugin(String command, Stream<String> words) {
-        return ClusterCommands.pluginWords(
-                namespace,
-                Stream.concat(Stream.of(command, place.clusterRef().name()), words)
-                        .toList());
-    }
-
-    private static String text(List<String> command) {
-        return command.stream().map(ClusterCommands::quoted).collect(Collectors.joining(" "));
+    private Message plugin(String description, String command, String... words) {
+        return place.clusterRef() == null
+                ? Message.NONE
+                : Message.of(
+                        "", new Remedies(namespace, place.clusterRef().name()).plugin(description, command, words));
     }
 }

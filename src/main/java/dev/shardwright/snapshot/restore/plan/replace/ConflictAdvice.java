@@ -1,9 +1,9 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
-import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Words the refusal of a Restore whose indices exist, with only those ways that work in this state. */
 public record ConflictAdvice(ReplaceCheck check) {
@@ -28,15 +27,12 @@ public record ConflictAdvice(ReplaceCheck check) {
         return different;
     }
 
-    /**
-     * The obstacle, with the ways out. Its message and its remedies are made of the same parts, and a part without a
-     * command is only a sentence.
-     */
+    /** The obstacle, with the ways out. Those without a command are its advice. */
     public Obstacle refusal() {
-        List<Remedy> parts = new ArrayList<>();
+        List<Message> parts = new ArrayList<>();
         String names = ShortList.of(
                 check.existing().values().stream().map(IndexDetails::name).toList());
-        parts.add(sentence(
+        parts.add(Message.of(
                 switch (check.spec().conflict()) {
                     case Fail -> "these indices already exist: " + names;
                     case Overwrite -> ShortList.of(withOtherShards(), LISTED);
@@ -51,11 +47,8 @@ public record ConflictAdvice(ReplaceCheck check) {
                 parts.add(sentence("They cannot be replaced: " + impossible.get()));
             }
             if (!check.red().isEmpty()) {
-                commands()
-                        .why()
-                        .ifPresent(why -> parts.add(new Remedy(
-                                "For a red index, this prints the ways back, with the one that loses least first",
-                                why)));
+                parts.add(commands()
+                        .why("For a red index, this prints the ways back, with the one that loses least first"));
             }
             if (check.unsuitableIndex().isPresent()) {
                 parts.add(withoutCopy());
@@ -65,25 +58,15 @@ public record ConflictAdvice(ReplaceCheck check) {
             String goal = "Restore the others separately";
             parts.add(
                     check.spec().rename() == null && commands().canRestore(check.others())
-                            ? new Remedy(goal, restore(check.others()))
+                            ? restore(goal, check.others())
                             : sentence(goal + ": " + ShortList.of(check.others(), LISTED)));
         }
         parts.add(beside());
-        String message = text(parts.stream());
-        return new Obstacle(
-                RestoreReason.IndexConflict,
-                message,
-                message,
-                text(parts.stream().filter(part -> part.command().isEmpty())),
-                parts.stream().filter(part -> !part.command().isEmpty()).toList());
+        return new Obstacle(RestoreReason.IndexConflict, parts.stream().reduce(Message.NONE, Message::followedBy));
     }
 
-    private static Remedy sentence(String text) {
-        return new Remedy(text, List.of());
-    }
-
-    private static String text(Stream<Remedy> parts) {
-        return parts.map(Commands::sentence).collect(Collectors.joining(". "));
+    private static Message sentence(String text) {
+        return Message.of("", text);
     }
 
     private String whyNotReplaced() {
@@ -95,8 +78,8 @@ public record ConflictAdvice(ReplaceCheck check) {
                                 : "a closed or blocked index cannot be copied");
     }
 
-    private Remedy replace() {
-        String goal = (check.preparations().isEmpty() ? "To" : "Then, to")
+    private Message replace() {
+        String goal = (check.preparations().isEmpty() ? "To" : "Once they are open and have no block, to")
                 + " replace the existing documents, and keep them in a copy (writes are refused while it is made)";
         Set<String> sources = check.existing().keySet();
         if (!commands().canRestore(sources)
@@ -104,25 +87,24 @@ public record ConflictAdvice(ReplaceCheck check) {
                 || (check.spec().rename() != null && sources.size() > 1)) {
             return sentence(goal + ", apply a Restore of only these indices with spec.conflict: Replace");
         }
-        return new Remedy(
-                goal,
-                check.spec().rename() == null
-                        ? restore(sources, "--replace")
-                        : restore(
-                                sources,
-                                "--to",
-                                check.existing().values().iterator().next().name(),
-                                "--replace"));
+        return check.spec().rename() == null
+                ? restore(goal, sources, "--replace")
+                : restore(
+                        goal,
+                        sources,
+                        "--to",
+                        check.existing().values().iterator().next().name(),
+                        "--replace");
     }
 
     /** The way to the same name if the existing documents cannot be kept. */
-    private Remedy withoutCopy() {
+    private Message withoutCopy() {
         if (check.existing().keySet().stream().anyMatch(check.planned().missing()::containsKey)) {
             return sentence("Choose another snapshot");
         }
         if (!withOtherShards().isEmpty()) {
             return commands()
-                    .remedy(
+                    .index(
                             "The snapshot has another number of shards, so the name is free only after a deletion, which loses the writes since the snapshot",
                             "DELETE",
                             firstWithOtherShards(),
@@ -148,7 +130,7 @@ public record ConflictAdvice(ReplaceCheck check) {
      * The remedy that keeps both indices, by a restore under another name. It has a command only for one index with
      * counts, because the plugin restores no others under another name.
      */
-    private Remedy beside() {
+    private Message beside() {
         Set<String> sources = check.existing().keySet();
         String source = sources.iterator().next();
         if (sources.size() > 1 || !commands().canRestore(sources) || !check.hasOwnCount(source)) {
@@ -162,11 +144,11 @@ public record ConflictAdvice(ReplaceCheck check) {
         for (int number = 2; taken.contains(name); number++) {
             name = base + "-" + number;
         }
-        return new Remedy("To keep both", restore(sources, "--to", name));
+        return restore("To keep both", sources, "--to", name);
     }
 
-    private List<String> restore(Collection<String> indices, String... options) {
-        return commands().restore(check.spec(), indices, options);
+    private Message restore(String description, Collection<String> indices, String... options) {
+        return commands().restore(description, check.spec(), indices, options);
     }
 
     private Commands commands() {

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore.plan.replace;
 
-import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
@@ -8,6 +7,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.layout.RecreatedState;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
@@ -164,25 +164,21 @@ public record ReplaceCheck(
     }
 
     /** What the user must do first, with the commands. */
-    List<Remedy> preparations() {
+    List<Message> preparations() {
         return existing.values().stream()
-                .flatMap(index -> steps(index, commands).stream())
+                .flatMap(index -> preparations(index, commands).stream())
                 .toList();
     }
 
     /**
-     * What a user must do before this index can be replaced, as sentences with commands. Only an open index without
+     * What a user must do before this index can be replaced. Only an open index without
      * other blocks than that of writes can be counted, cloned and deleted.
      */
-    public static List<String> preparations(IndexDetails index, Commands commands) {
-        return steps(index, commands).stream().map(Commands::sentence).toList();
-    }
-
-    private static List<Remedy> steps(IndexDetails index, Commands commands) {
-        List<Remedy> steps = new ArrayList<>();
+    public static List<Message> preparations(IndexDetails index, Commands commands) {
+        List<Message> steps = new ArrayList<>();
         for (String block : BLOCKS) {
             if ("true".equals(index.settings().get(block))) {
-                steps.add(commands.remedy(
+                steps.add(commands.index(
                         "Lift a block of " + index.name(),
                         "PUT",
                         index.name(),
@@ -191,7 +187,7 @@ public record ReplaceCheck(
             }
         }
         if (!index.open()) {
-            steps.add(commands.remedy("Open " + index.name(), "POST", index.name(), "/_open"));
+            steps.add(commands.index("Open " + index.name(), "POST", index.name(), "/_open"));
         }
         return steps;
     }
@@ -233,7 +229,7 @@ public record ReplaceCheck(
                 existing.values().stream()
                         .map(index -> OriginalIndex.of(index, facts.aliases()))
                         .toList(),
-                path -> commands.request("POST", path)));
+                (goal, path) -> commands.request(goal, "POST", path)));
         notes.add(
                 "after the restore, writes to " + ShortList.of(replacement("").names(), 5)
                         + " are refused until the existing documents are copied. That takes seconds, or as long as a new replica if the index has one");
@@ -241,12 +237,14 @@ public record ReplaceCheck(
     }
 
     /** What the indices will not have any more, for the result. */
-    public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(aliases().warnings());
+    public List<Message> warnings() {
+        List<Message> warnings =
+                new ArrayList<>(aliases().warnings().stream().map(Message::of).toList());
         replacement("").indices().values().stream()
                 .map(Existing::series)
                 .filter(series -> series != null && !series.isAutomatic())
-                .forEach(series -> warnings.add("Note that " + series.advice(commands.request("POST", series.path()))));
+                .forEach(series -> warnings.add(series.advice(goal -> commands.request(goal, "POST", series.path()))
+                        .withCause("Note that "::concat)));
         return warnings;
     }
 

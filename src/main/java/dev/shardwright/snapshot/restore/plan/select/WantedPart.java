@@ -95,7 +95,7 @@ public record WantedPart(RestoreSpec spec) {
                 .limit(SEARCHED)
                 .filter(this::isIn)
                 .findFirst()
-                .map(nearest -> ". The nearest snapshot that fits is " + nearest.describe())
+                .map(nearest -> "The nearest snapshot that fits is " + nearest.describe())
                 .orElse(
                         others.size() > SEARCHED || !catalog.unreadable().isEmpty()
                                 ? ". None of the " + Math.min(others.size(), SEARCHED)

@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.LoggedDecisions;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.RestoreFixtures;
@@ -349,7 +350,7 @@ class RestoreInPlaceTest {
         world.resource = RestoreResources.with(
                 world.resource,
                 new RestoreStatusFactory(world.resource, RestoreFixtures.NOON)
-                        .refused(null, RestoreReason.IndexConflict, "it belongs to a data stream"));
+                        .refused(null, RestoreReason.IndexConflict, Message.of("it belongs to a data stream")));
 
         world.complete();
         world.endsWith("IndexConflict");
