@@ -247,6 +247,25 @@ class KubectlConnectionTest {
         }
     }
 
+    @Test
+    void inAPodWithoutAKubeconfigItIsTheServiceAccount() throws IOException {
+        ProcessBuilder takeover = logins.command("", "takeover", "-n", logins.namespace());
+        takeover.command().set(0, BuiltPlugin.program().toString());
+        Path token = Files.writeString(folder.resolve("token"), logins.token("pod"));
+        takeover.environment()
+                .putAll(Map.of(
+                        "KUBERNETES_SERVICE_HOST", "127.0.0.1",
+                        "KUBERNETES_SERVICE_PORT", Integer.toString(logins.port()),
+                        // The library takes these in place of the files that a pod has.
+                        "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN", token.toString(),
+                        "KUBERNETES_CERTS_CA_FILE", logins.authority()));
+        long mark = server.auditLog().mark();
+
+        assertThat(Kubectl.run(takeover).output()).contains("has no running cluster");
+
+        assertThat(server.auditLog().usersSince(mark, logins.namespace())).containsExactly(logins.user("pod"));
+    }
+
     private void use(String user) {
         logins.write("config", logins.cluster(), user);
     }

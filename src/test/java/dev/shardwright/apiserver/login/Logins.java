@@ -53,8 +53,12 @@ public final class Logins implements AutoCloseable {
     }
 
     public String clusterAt(String address) {
-        return "server: 'https://" + address + "', certificate-authority: "
-                + admin.at("/clusters/0/cluster/certificate-authority").asText();
+        return "server: 'https://" + address + "', certificate-authority: " + authority();
+    }
+
+    /** The file with the certificate of the API server. */
+    public String authority() {
+        return admin.at("/clusters/0/cluster/certificate-authority").asText();
     }
 
     /** The fields of a cluster whose address leads to the API server only through its proxy. */
