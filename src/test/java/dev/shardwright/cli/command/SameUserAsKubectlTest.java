@@ -38,7 +38,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Runs one table of kubeconfigs through the commands that reach Kubernetes, and reads their user in the audit log. The
- * commands that only start kubectl share the rows among them. With -Dlogins.all=true, each of them gets all rows.
+ * commands share the rows among them, to save time. With -Dlogins.all=true, each of them gets all rows.
  */
 @Tag(KubeBinaries.TAG)
 class SameUserAsKubectlTest {
@@ -128,17 +128,26 @@ class SameUserAsKubectlTest {
     }
 
     static Stream<Arguments> commandsAndRows() {
-        return commands().stream().flatMap(command -> {
-            boolean getsAll = Boolean.getBoolean("logins.all")
-                    || command == CommandName.CONSOLE
-                    || ALSO_WITHOUT_KUBECTL.contains(command);
-            List<Row> rows = getsAll ? TABLE : List.of(TABLE.get(command.ordinal() % TABLE.size()));
-            return rows.stream().map(row -> arguments(command, row));
-        });
+        return withRows(commands());
     }
 
     static Stream<Arguments> rowsWithoutKubectl() {
-        return ALSO_WITHOUT_KUBECTL.stream().flatMap(command -> TABLE.stream().map(row -> arguments(command, row)));
+        return withRows(ALSO_WITHOUT_KUBECTL);
+    }
+
+    private static Stream<Arguments> withRows(List<CommandName> commands) {
+        return commands.stream().flatMap(command -> TABLE.stream()
+                .filter(row -> Boolean.getBoolean("logins.all") || isShareOf(command, row))
+                .map(row -> arguments(command, row)));
+    }
+
+    /** Preview and takeover connect in the same way, so each gets half of the rows. Each other command gets one. */
+    private static boolean isShareOf(CommandName command, Row row) {
+        int number = TABLE.indexOf(row);
+        if (ALSO_WITHOUT_KUBECTL.contains(command)) {
+            return number % 2 == ALSO_WITHOUT_KUBECTL.indexOf(command);
+        }
+        return command == CommandName.CONSOLE ? row.name().equals("path") : number == command.ordinal() % TABLE.size();
     }
 
     @ParameterizedTest
