@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
@@ -566,6 +567,22 @@ class RestoreWorkflowTest {
         assertThat(world.restore()).isFalse();
         assertThat(world.status().waitingFor())
                 .startsWith("shard 0 of a is unassigned: NODE_LEFT (no_valid_shard_copy)");
+    }
+
+    @Test
+    void aFailedOverwriteHasTheCommandThatListsTheSnapshots() {
+        RestoreWorld world = world(new CheckedCluster(), "conflict: Overwrite");
+        FakeIndex old = new FakeIndex("a", "a1", 2, Map.of());
+        world.cluster.indices.put("a", old);
+        world.cluster.replaceable.put("a", CheckedCluster.identity(old));
+        runFor(world, 1);
+        world.cluster.indices.get("a").shards.set(0, FakeIndex.Shard.ALLOCATION_FAILED);
+        world.stopAfter(30);
+
+        assertEnded(world, "False", "RestoreFailed", "a file of the repository is missing");
+        assertThat(world.status().remedies())
+                .extracting(Remedy::sentence)
+                .containsExactly("To find another snapshot: kubectl shardwright snapshots es -n ns");
     }
 
     @Test
