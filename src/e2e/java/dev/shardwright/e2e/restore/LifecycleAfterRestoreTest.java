@@ -219,9 +219,12 @@ class LifecycleAfterRestoreTest {
         return run("kubectl shardwright restore single " + words + " -n " + namespace.name());
     }
 
-    /** The command that resumes the lifecycles is the last line of a result. */
+    /** The steps that resume the lifecycles end a result. Each command has its own line. */
     private static void paste(String result) {
-        run(result.strip().lines().toList().getLast());
+        result.substring(result.indexOf("To resume the lifecycle"))
+                .lines()
+                .filter(line -> line.startsWith("  kubectl "))
+                .forEach(LifecycleAfterRestoreTest::run);
     }
 
     private static String run(String command) {
