@@ -701,6 +701,10 @@ spec:
                       description: The generation of the repository that was read.
                         Absent if a later read has failed.
                       type: integer
+                    overdueSince:
+                      description: "Only for a standby: since when a newer backup\
+                        \ is overdue (RFC 3339). Absent while none is."
+                      type: string
                     partial:
                       description: Whether it lacks shards. Such a snapshot is restored
                         only by its name.

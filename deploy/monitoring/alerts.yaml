@@ -248,18 +248,18 @@ spec:
         - alert: StandbyBehind
           expr: |-
             count_over_time(max by (namespace, name) (
-              shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason="RefreshBlocked"} == 1
+              shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason=~"RefreshBlocked|BackupOverdue"} == 1
             )[30m:1m]) > 15
-            and on (namespace, name) shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason="RefreshBlocked"} == 1
+            and on (namespace, name) shardwright_resource_condition{kind="ElasticCluster", type="Stalled", status="True", reason=~"RefreshBlocked|BackupOverdue"} == 1
           labels: {severity: warning}
           annotations:
-            summary: 'The standby {{ $labels.namespace }}/{{ $labels.name }} cannot restore the newest backup, and `kubectl shardwright why {{ $labels.name }} -n {{ $labels.namespace }}` names the cause.'
+            summary: 'The standby {{ $labels.namespace }}/{{ $labels.name }} gets no new backup or cannot restore it, and `kubectl shardwright why {{ $labels.name }} -n {{ $labels.namespace }}` names the cause.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/StandbyBehind.md
         # A Snapshot, Restore or Migration that has failed stays Stalled, but it has ended. Other reasons still count for it.
         - alert: OperatorStuck
           expr: |-
             max by (kind, namespace, name, reason) (
-              shardwright_resource_condition{type="Stalled", status="True", reason!~"DataWouldBeLost|RefreshBlocked"}
+              shardwright_resource_condition{type="Stalled", status="True", reason!~"DataWouldBeLost|RefreshBlocked|BackupOverdue"}
               unless on (kind, namespace, name, reason) shardwright_resource_condition{type="Succeeded", status="False"}
               unless on (kind, namespace, name) shardwright_blocked_standby_resource
             ) == 1

@@ -172,6 +172,10 @@ tests:
     message: "RefreshBlocked: SnapshotRepository backups has no snapshot"
   inputPath: testdata/cluster_standby_behind.yaml
 - healthStatus:
+    status: Degraded
+    message: "BackupOverdue: a new backup is overdue"
+  inputPath: testdata/cluster_standby_overdue.yaml
+- healthStatus:
     status: Healthy
     message: "ClusterIsStandby: ElasticCluster logs is a standby"
   inputPath: testdata/schedule_of_standby.yaml

@@ -234,6 +234,11 @@ public enum ConditionReason implements Reason {
             "True",
             "the cluster refuses writes for a handover, and its last backup has failed, can lack writes, or a change waits",
             "remove the cause, or [give the switch up](second-site.md#give-a-switch-up)"),
+    BackupOverdue(
+            Stalled,
+            "True",
+            "two scheduled backups have not arrived in the repository of a standby, so its data gets older",
+            "check the backups of the first site, and compare the paths of both repositories: see [the runbook](runbooks/StandbyBehind.md)"),
     RecoveryBlocked(
             Stalled,
             "True",

@@ -31,6 +31,10 @@ public record RecoveryChoice(
         String startedAt,
 
         @JsonPropertyDescription(
+                "Only for a standby: since when a newer backup is overdue (RFC 3339). Absent while none is.")
+        String overdueSince,
+
+        @JsonPropertyDescription(
                 "Only without spec.restoreFrom: the value for spec.succeeds, if the repository has backups of another"
                         + " cluster.")
         String writer,

@@ -22,6 +22,7 @@ import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.recovery.plan.BackupAdvice;
 import dev.shardwright.cluster.recovery.plan.ClusterRecoveryPoint;
+import dev.shardwright.cluster.recovery.plan.OverdueStandby;
 import dev.shardwright.cluster.recovery.plan.RecoveryAdvice;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule.Step;
@@ -79,7 +80,7 @@ public record ClusterBackups(
                                 ? ConditionReason.RefreshBlocked
                                 : ConditionReason.RecoveryBlocked,
                         StatusAdditions.progress(cluster, step.message())))
-                : Optional.empty();
+                : OverdueStandby.problem(rule, step.status());
         List<Message> advice = new ArrayList<>(RecoveryAdvice.of(step.status(), Map.of(), recoveries.apply(cluster)));
         if (step.status().standby() == null) {
             RecoveryAdvice.aboutFollow(cluster).map(Message::of).ifPresent(advice::add);

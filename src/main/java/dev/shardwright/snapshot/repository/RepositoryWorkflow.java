@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
 import dev.shardwright.api.External;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.EarlierSnapshots;
 import dev.shardwright.api.snapshot.RecoveryChoice;
@@ -187,8 +188,16 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         }
         require(api -> api.verifyRepository(wanted.name()));
         String uuid = clusterUuid().orElseThrow(NotKnownYetException::new);
-        Optional<RecoveryChoice> choice = recovery.awaited(run.resource()).map(from -> RecoveryChoiceFactory.of(
-                        catalog(),
+        Optional<RestoreFrom> awaited = recovery.awaited(run.resource());
+        if (awaited.isEmpty()) {
+            run.write(report().restoring(Optional.empty(), recovery.isStandby()));
+            run.repeatAfter(RepositoryStatusFactory.VERIFICATION_PERIOD);
+            return;
+        }
+        RestoreFrom from = awaited.get();
+        SnapshotCatalog catalog = catalog();
+        RecoveryChoice choice = RecoveryChoiceFactory.of(
+                        catalog,
                         from.snapshot() != null && wanted.isReadOnly()
                                 ? OtherRepositories.NONE
                                 : memory.others.read(run.resource(), from, references, cluster),
@@ -199,10 +208,14 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(recovery.failedAttempts())
                 .observedGeneration(run.resource().getMetadata().getGeneration())
-                .build());
-        run.write(report().restoring(choice, recovery.isStandby()));
+                .build();
+        SnapshotRepositoryStatus status = report().restoring(Optional.of(choice), recovery.isStandby());
+        run.write(
+                recovery.isStandby()
+                        ? new StandbyBackups(run.resource(), references, from, uuid).withAge(status, catalog, run.now())
+                        : status);
         run.repeatAfter(
-                choice.isPresent() && (choice.get().snapshot() == null || recovery.isStandby())
+                choice.snapshot() == null || recovery.isStandby()
                         ? RETRY
                         : RepositoryStatusFactory.VERIFICATION_PERIOD);
     }

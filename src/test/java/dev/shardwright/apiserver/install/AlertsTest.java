@@ -248,6 +248,10 @@ class AlertsTest {
                 "StandbyBehind warning",
                 Map.of(condition("ElasticCluster", "Stalled", "True", "RefreshBlocked"), "1x60"));
         fault(
+                31,
+                "StandbyBehind warning",
+                Map.of(condition("ElasticCluster", "Stalled", "True", "BackupOverdue"), "1x60"));
+        fault(
                 12,
                 "DataWouldBeLost critical",
                 Map.of(condition("ElasticCluster", "Stalled", "True", "DataWouldBeLost"), "1x60"));

@@ -13,6 +13,7 @@ import dev.shardwright.api.StandbyStatus.Stage;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.snapshot.Doubt;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -25,6 +26,7 @@ import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
+import dev.shardwright.simulation.operator.SimResource;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -109,6 +111,43 @@ class StandbySimulationTest {
         sites.publish(1);
 
         assertThat(sites.awaitData(1).standby().orElseThrow().stage()).isEqualTo(Stage.Following);
+    }
+
+    private static TwoSites overdue() {
+        TwoSites sites = following(1);
+        sites.namespace
+                .repositories
+                .getFirst()
+                .schedules
+                .add(Serialization.unmarshal("""
+                metadata: {name: often, namespace: %s, generation: 1}
+                spec: {schedule: '* * * * *', template: {spec: {repositoryRef: {name: backups}}}}
+                """.formatted(SimResource.NAMESPACE), SnapshotSchedule.class));
+        sites.await("the alarm", () -> sites.reason("Stalled", "True").equals("BackupOverdue"));
+        return sites;
+    }
+
+    @Test
+    void overdueBackupIsReportedUntilTheScheduleIsGone() {
+        TwoSites sites = overdue();
+        assertThat(sites.world
+                        .resource()
+                        .condition("Stalled", "True")
+                        .orElseThrow()
+                        .getMessage())
+                .contains("a new backup is overdue since", BACKUPS.get(1).name);
+
+        sites.namespace.repositories.getFirst().schedules.clear();
+        sites.awaitData(1);
+    }
+
+    @Test
+    void overdueBackupDoesNotHoldAPromotion() {
+        TwoSites sites = overdue();
+        sites.promote();
+        sites.awaitServing();
+        sites.assertEquals(SECOND);
+        assertThat(sites.reason("Stalled", "True")).isEmpty();
     }
 
     @Test

@@ -107,6 +107,24 @@ public record OverdueRule(
     }
 
     /**
+     * Since when the backup that a standby follows is overdue; empty if it is not. A standby cannot see a snapshot in
+     * progress, so a run gets twice the time of the slowest recent one. Nor can it see why no run is expected, so only an
+     * active schedule or an SLM policy counts.
+     *
+     * @param slowest see {@link PastRuns#slowest}
+     */
+    public Optional<Instant> ofStandby(Duration slowest, Instant now) {
+        boolean expectsRuns = !renewing.isEmpty()
+                || past.series().filter(PastRuns.Series::isPolicy).isPresent();
+        if (!expectsRuns || from.snapshot() != null || from.before() != null) {
+            return Optional.empty();
+        }
+        return afterTwoRuns(start(Timestamps.parse(renewal(now).since()).orElseThrow()))
+                .map(due -> due.plus(slowest.multipliedBy(2)))
+                .filter(now::isAfter);
+    }
+
+    /**
      * Whether the point can become overdue. It cannot if spec.restoreFrom has a fixed snapshot or time: no run renews
      * such a point, and the user is already told to remove the field.
      */

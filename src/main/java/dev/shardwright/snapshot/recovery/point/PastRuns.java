@@ -54,6 +54,15 @@ public record PastRuns(
                 lastRun.map(last -> series(last, catalog, listed)));
     }
 
+    /** The longest time that one of the last ten snapshots has taken. A first, full one then stops counting. */
+    public static Duration slowest(SnapshotCatalog catalog) {
+        return catalog.newestFirst().stream()
+                .filter(run -> run.isComplete() && !run.isOfIlm())
+                .limit(10)
+                .map(run -> Duration.between(run.start(), run.summary().end().orElse(run.start())))
+                .reduce(Duration.ZERO, PastRuns::longer);
+    }
+
     private static Series series(CatalogEntry last, SnapshotCatalog catalog, List<ListedSnapshot> listed) {
         String name = last.series().orElseThrow();
         List<Instant> starts = catalog.newestFirst().stream()
