@@ -22,22 +22,22 @@
     <!-- Modules that only the build or the tests use, in the versions that the extension was built with. -->
     <quarkus-tools.version>3.30.6</quarkus-tools.version>
     <fabric8-tools.version>7.4.0</fabric8-tools.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <httpclient5.version>5.6.5</httpclient5.version>
-    <elasticsearch-java.version>9.5.6</elasticsearch-java.version>
+    <httpclient5.version>5.6.6</httpclient5.version>
+    <elasticsearch-java.version>9.5.7</elasticsearch-java.version>
     <junit.version>5.13.4</junit.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.59.16</aws-sdk.version>
     <cel.version>0.11.1</cel.version>
     <protobuf.version>4.36.2</protobuf.version>
     <record-builder.version>52</record-builder.version>
-    <assertj.version>3.27.6</assertj.version>
-    <archunit.version>1.4.1</archunit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <archunit.version>1.4.2</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.5.6</surefire.version>
     <!-- The JVMs of a build are short-lived: the optimizing compiler costs more time than it saves. Long simulations set it to "". -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <!-- What make check leaves out. -->
