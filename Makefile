@@ -25,10 +25,11 @@ demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and take
 test: ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
 	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)'
 
+# The tests run for long enough to gain from the optimizing compiler, which argLine in pom.xml turns off.
 .PHONY: test-here
 test-here: kube browser
 	@dev/timed compile $(MVN) test-compile
-	@dev/timed tests dev/maven surefire:test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT)) -Dtest.times=target/times/classes.txt
+	@dev/timed tests dev/maven surefire:test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT)) -DargLine=-XX:+UseSerialGC -Dtest.times=target/times/classes.txt
 	@. dev/versions && dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 	@head -11 target/times/classes.txt
 

@@ -38,7 +38,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
     <surefire.version>3.5.6</surefire.version>
-    <!-- The JVMs of a build are short-lived: the optimizing compiler costs more time than it saves. Long simulations set it to "". -->
+    <!-- In a short run, the optimizing compiler costs more time than it saves. make test and long simulations turn it on. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <!-- What make check leaves out. -->
     <test.excluded>none</test.excluded>
