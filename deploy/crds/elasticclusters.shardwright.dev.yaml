@@ -2236,8 +2236,8 @@ spec:
                         nothing to do.
                       type: string
                     message:
-                      description: "The whole cause, without the name of its resource\
-                        \ and without advice. Absent if it equals cause."
+                      description: "The whole message, with what to do, and without\
+                        \ the name of its resource. Absent if it equals cause."
                       type: string
                     namespace:
                       description: The namespace of that resource. Absent if it is

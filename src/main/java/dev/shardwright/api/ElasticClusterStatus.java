@@ -8,7 +8,6 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The observed state of an ElasticCluster. */
 @JsonClassDescription("The observed state. Set by the operator; do not edit.")
@@ -110,7 +109,9 @@ public record ElasticClusterStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonPropertyDescription("The copies that Restores with conflict Replace have kept of the replaced indices:"
                 + " the 20 largest. They stay until you delete them. A change shows within a few minutes.")
-        List<KeptCopy> keptCopies)
+        List<KeptCopy> keptCopies,
+
+        List<Remedy> remedies)
         implements HasConditions {
 
     public ElasticClusterStatus {
@@ -119,30 +120,11 @@ public record ElasticClusterStatus(
         trials = Copies.of(trials);
         autoscaling = Copies.of(autoscaling);
         certificates = Copies.of(certificates);
-        conditions = Copies.of(conditions);
+        remedies = Copies.of(remedies);
+        conditions = AdvisedCondition.all(conditions, remedies);
         findings = Copies.of(findings);
         snapshotProgress = Copies.of(snapshotProgress);
         keptCopies = Copies.of(keptCopies);
-    }
-
-    @Override
-    @com.fasterxml.jackson.annotation.JsonProperty(
-            access = com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY)
-    public List<Remedy> remedies() {
-        return MessageCommands.in(Stream.concat(conditions.stream().map(Condition::getMessage), otherMessages()));
-    }
-
-    private Stream<String> otherMessages() {
-        return Stream.of(
-                        Stream.ofNullable(verdict).flatMap(Verdict::messages),
-                        Stream.of(waitingFor),
-                        findings.stream().map(FindingStatus::message),
-                        plan.stream().map(NodePlanStatus::message),
-                        work.stream().map(WorkStatus::message),
-                        keptCopies.stream().map(KeptCopy::deleteCommand),
-                        Stream.ofNullable(recovery).map(RecoveryStatus::message),
-                        Stream.ofNullable(recoveryPoint).flatMap(point -> Stream.of(point.message(), point.action())))
-                .flatMap(messages -> messages);
     }
 
     /** Whether an operator has written it. The CRD gives a resource without a status one with the generation -1. */

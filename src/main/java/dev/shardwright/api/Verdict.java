@@ -3,7 +3,6 @@ package dev.shardwright.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** One answer to "is everything healthy?", for a cluster and all resources that refer to it. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -16,7 +15,7 @@ public record Verdict(
         @JsonPropertyDescription("Why, in one line.") String cause,
 
         @JsonPropertyDescription(
-                "The whole cause, without the name of its resource and without advice. Absent if it equals cause.")
+                "The whole message, with what to do, and without the name of its resource. Absent if it equals cause.")
         String message,
 
         @JsonPropertyDescription("The other resource that is the cause, for example essched/nightly.")
@@ -34,11 +33,6 @@ public record Verdict(
 
     public Verdict {
         problems = Copies.of(problems);
-    }
-
-    Stream<String> messages() {
-        return Stream.concat(
-                Stream.of(command, cause, message), problems.stream().map(Problem::message));
     }
 
     /** The states of a verdict. The first one in this order that applies is reported. */

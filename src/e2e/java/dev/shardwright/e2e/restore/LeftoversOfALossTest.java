@@ -77,7 +77,17 @@ class LeftoversOfALossTest {
         shop.take("before");
         KeptVolumes volumes = lose(shop);
 
-        run("kubectl delete esc [^)]+", stopBeside(volumes, shop));
+        assertThat(stopBeside(volumes, shop)).contains("docs/volumes.md#use-released-volumes-again");
+        String name = shop.cluster().name();
+        Command.run("kubectl", "delete", "esc", name, "-n", shop.namespace().name());
+        Command.run(
+                "kubectl",
+                "delete",
+                "pvc",
+                "-l",
+                "shardwright.dev/cluster=" + name,
+                "-n",
+                shop.namespace().name());
         Shop moved = new Shop(namespaces.open("moved"), shop.minio(), 1);
         shop.namespace().close();
         String volume = volumes.names().getFirst();

@@ -18,11 +18,12 @@ public final class ShortText {
         return text.replaceFirst("[.]$", "");
     }
 
-    /** For a message that begins with its cause: as many of its first sentences as fit. */
-    public static String firstSentences(String text, int longest) {
+    /** For a text that begins with what matters most: the text in one line. If it is too long, its end is left out. */
+    public static String beginning(String text, int longest) {
         String line = of(text, Integer.MAX_VALUE);
-        int end = line.length() <= longest ? -1 : line.lastIndexOf(". ", longest - GAP.length());
-        return end < 0 ? of(line, longest) : line.substring(0, end + 1) + GAP.stripTrailing();
+        return line.length() <= longest
+                ? line
+                : line.substring(0, longest - 2).replaceAll("\\p{Cs}", "").strip() + GAP.stripTrailing();
     }
 
     /** The text in one line, without control characters. If it is too long, its middle is left out. */

@@ -2,6 +2,7 @@ package dev.shardwright.cli.kubectl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.ShellWords;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -194,19 +194,32 @@ public record UserKubectl(
         return options.isEmpty() ? text : withRemedies(resource, text, command -> command);
     }
 
-    /** Gives each remedy in a text of a status the context of the user, and then applies the layout to it. */
+    /**
+     * Gives each remedy in a text of a status the context of the user, and then applies the layout to it. The text can quote other
+     * programs, so a command counts only after its description, or if it is the whole text.
+     */
     public String withRemedies(StoredResource resource, String text, UnaryOperator<String> layout) {
         // The longest comes first, because one command can begin with another.
         Map<String, List<String>> commands = new TreeMap<>(Comparator.reverseOrder());
-        resource.remedies().forEach(remedy -> commands.put(remedy.text(), remedy.command()));
+        Map<String, String> patterns = new TreeMap<>(Comparator.reverseOrder());
+        for (Remedy remedy : resource.remedies()) {
+            commands.put(remedy.text(), remedy.command());
+            patterns.merge(remedy.text(), pattern(remedy), (one, other) -> one + "|" + other);
+        }
         return commands.isEmpty()
                 ? text
-                : Pattern.compile(commands.keySet().stream()
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining("|", "(?:", ")(?![\\w-])")))
+                : Pattern.compile(String.join("|", patterns.values()))
                         .matcher(text)
                         .replaceAll(
                                 found -> Matcher.quoteReplacement(layout.apply(quoted(commands.get(found.group())))));
+    }
+
+    /** Earlier releases stored no description, and wrote commands in the middle of sentences. */
+    private static String pattern(Remedy remedy) {
+        String command = Pattern.quote(remedy.text());
+        return remedy.description() == null
+                ? command + "(?![\\w-])"
+                : "(?<=^|" + Pattern.quote(remedy.description() + ": ") + ")" + command + "(?=$|[.](?!\\S)|\\n|  )";
     }
 
     /** The message of a condition, in the context of the user. */

@@ -234,8 +234,13 @@ final class FirstScreen {
         return change.isEmpty() ? message : change + after(": ", message);
     }
 
+    /** Whether the verdict is about this message. The command why shows it with its remedies. */
     private boolean isSaid(String text) {
-        return Printable.message(verdict.cause() + verdict.last()).contains(text);
+        String whole = status.verdict() == null
+                ? ""
+                : Printable.message(status.verdict().message());
+        return text.equals(whole)
+                || Printable.message(verdict.cause() + verdict.last()).contains(text);
     }
 
     private void factUnlessSaid(String label, String value) {

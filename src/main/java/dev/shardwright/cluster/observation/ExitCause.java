@@ -1,7 +1,9 @@
 package dev.shardwright.cluster.observation;
 
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.api.Remedy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.resources.pod.PodFiles;
@@ -9,6 +11,7 @@ import dev.shardwright.cluster.trial.resources.TrialPod;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -40,11 +43,11 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
             "starting java failed|Could not create the Java Virtual Machine|during initialization of VM");
 
     /** The cause in the first sentence, then what to do. */
-    public String text() {
+    public Message message() {
         if (OUT_OF_MEMORY.equals(ended.getReason())) {
-            return subject() + " needed more memory than its limit"
+            return Message.of(subject() + " needed more memory than its limit"
                     + limit().map(" of "::concat).orElse("") + " (OOMKilled). Increase the limit"
-                    + (isElasticsearch() ? " in nodePools[].resources, or reduce nodePools[].heap" : "");
+                    + (isElasticsearch() ? " in nodePools[].resources, or reduce nodePools[].heap" : ""));
         }
         if (isElasticsearch()) {
             return ofElasticsearch();
@@ -55,23 +58,24 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
     }
 
     /** A cause for which there is no advice, and where to read more. */
-    public String withLog(String cause) {
-        return Advice.join(cause, "The container " + ending() + ": see " + logCommand());
+    public Message withLog(String cause) {
+        return Message.of(Advice.join(cause, "The container " + ending()), logCommand());
     }
 
-    private String ofElasticsearch() {
+    private Message ofElasticsearch() {
         if (wasStoppedBySignal()) {
-            return "Elasticsearch was stopped by a signal (exit code " + exitCode() + "). Check liveness probes in the"
-                    + " podTemplate and the memory of the host: see "
-                    + ClusterCommands.kubectl(pod, "describe pod " + podName());
+            return Message.of(
+                    "Elasticsearch was stopped by a signal (exit code " + exitCode()
+                            + "). Check liveness probes in the podTemplate and the memory of the host",
+                    WaitingCause.events(pod));
         }
         if (ranOutOfHeap()) {
-            return "Elasticsearch ran out of Java heap"
+            return Message.of("Elasticsearch ran out of Java heap"
                     + PodFiles.heap(pod).map(heap -> " (" + heap + ")").orElse("")
-                    + ". Increase nodePools[].heap and the memory limit";
+                    + ". Increase nodePools[].heap and the memory limit");
         }
         return cause().map(cause -> Advice.forElasticsearch(cause)
-                        .map(advice -> Advice.join(cause, advice))
+                        .map(advice -> Message.of(Advice.join(cause, advice)))
                         .orElseGet(() -> withLog(cause)))
                 .orElseGet(this::unknown);
     }
@@ -138,8 +142,8 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
                 LONGEST);
     }
 
-    private String unknown() {
-        return subject() + " " + ending() + ", and the end of its log does not say why. See " + logCommand();
+    private Message unknown() {
+        return Message.of(subject() + " " + ending() + ", and the end of its log does not say why", logCommand());
     }
 
     private boolean isElasticsearch() {
@@ -166,9 +170,12 @@ public record ExitCause(Pod pod, String container, ContainerStateTerminated ende
         return pod.getMetadata().getName();
     }
 
-    private String logCommand() {
-        return ClusterCommands.kubectl(
-                pod, "logs " + podName() + " -c " + container + (TrialPod.is(pod) ? "" : " --previous"));
+    private Remedy logCommand() {
+        List<String> words = new ArrayList<>(List.of("logs", podName(), "-c", container));
+        if (!TrialPod.is(pod)) {
+            words.add("--previous");
+        }
+        return Remedies.kubectl(pod, "To see its log", words.toArray(String[]::new));
     }
 
     private Optional<String> limit() {

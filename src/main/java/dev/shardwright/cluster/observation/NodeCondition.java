@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.resources.pod.ReadinessProbe;
@@ -23,9 +24,9 @@ import java.util.stream.Stream;
  * The state of a node. While its container elasticsearch runs, only this container decides it: other containers that
  * users add to the pod can fail beside a working node.
  *
- * @param message what the pod waits for, or why one of its containers fails; empty if there is no problem
+ * @param content what the pod waits for, or why one of its containers fails; empty if there is no problem
  */
-public record NodeCondition(State state, String message) {
+public record NodeCondition(State state, Message content) {
     /** Reasons from the kubelet that need a change by a user. */
     private static final Set<String> STUCK = Set.of(
             "ImagePullBackOff",
@@ -74,6 +75,15 @@ public record NodeCondition(State state, String message) {
         Leaving
     }
 
+    public NodeCondition(State state, String message) {
+        this(state, Message.of(message));
+    }
+
+    /** The whole text. A status needs the content. */
+    public String message() {
+        return content.text();
+    }
+
     public static NodeCondition of(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return new NodeCondition(State.Leaving, "");
@@ -89,7 +99,7 @@ public record NodeCondition(State state, String message) {
                                     pod.getStatus().getMessage(),
                                     or(pod.getStatus().getReason(), "no message")));
         }
-        Optional<String> failure = failure(pod);
+        Optional<Message> failure = failure(pod);
         if (runs(pod)) {
             return running(pod, failure);
         }
@@ -262,13 +272,13 @@ public record NodeCondition(State state, String message) {
                         WaitingCause.ofScheduling(or(c.getMessage(), or(c.getReason(), "no message")))));
     }
 
-    private static Optional<String> failure(Pod pod) {
+    private static Optional<Message> failure(Pod pod) {
         return Stream.concat(statuses(pod, true).stream(), statuses(pod, false).stream())
                 .flatMap(status -> failure(pod, status).stream())
                 .findFirst();
     }
 
-    public static Optional<String> failure(Pod pod, ContainerStatus status) {
+    public static Optional<Message> failure(Pod pod, ContainerStatus status) {
         ContainerState state = status.getState();
         if (state == null) {
             return Optional.empty();
@@ -278,20 +288,20 @@ public record NodeCondition(State state, String message) {
         String waitsFor =
                 state.getWaiting() == null ? "" : or(state.getWaiting().getReason(), "");
         if (STUCK.contains(waitsFor) && (last.isEmpty() || !AFTER_START.contains(waitsFor))) {
-            return Optional.of(WaitingCause.ofContainer(pod, status));
+            return Optional.of(Message.of(WaitingCause.ofContainer(pod, status)));
         }
         Optional<ContainerStateTerminated> ended = STUCK.contains(waitsFor) || hasFailedToStart(pod, status)
                 ? last
                 : Optional.ofNullable(state.getTerminated())
                         .filter(end -> end.getExitCode() != null && end.getExitCode() != 0);
-        return ended.map(end -> new ExitCause(pod, status.getName(), end).text());
+        return ended.map(end -> new ExitCause(pod, status.getName(), end).message());
     }
 
     private static boolean runs(Pod pod) {
         return elasticsearch(pod).map(ContainerState::getRunning).isPresent();
     }
 
-    private static NodeCondition running(Pod pod, Optional<String> failure) {
+    private static NodeCondition running(Pod pod, Optional<Message> failure) {
         if (isTrue("Ready", pod)) {
             return new NodeCondition(State.Member, "");
         }
@@ -307,7 +317,7 @@ public record NodeCondition(State state, String message) {
                 && elasticsearchStatus(pod)
                         .filter(s -> Boolean.TRUE.equals(s.getReady()))
                         .isPresent();
-        return new NodeCondition(besideAnother ? State.Unready : State.Joining, failure.orElse(""));
+        return new NodeCondition(besideAnother ? State.Unready : State.Joining, failure.orElse(Message.of("")));
     }
 
     private static boolean isTrue(String condition, Pod pod) {

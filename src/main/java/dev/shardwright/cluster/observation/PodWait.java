@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
  * @param message what the events say, in addition to the status of the pod; may be empty
  * @param until when waiting no longer helps
  */
-public record PodWait(Cause cause, String message, Instant until) {
+public record PodWait(Cause cause, Message message, Instant until) {
     /** An autoscaler needs some minutes for a host, and Kubernetes six to take a volume from a lost one. */
     private static final Duration START = Duration.ofMinutes(10);
 
@@ -41,6 +43,10 @@ public record PodWait(Cause cause, String message, Instant until) {
         CONTAINERS,
         /** The pod is deleted, and still exists. */
         TERMINATION
+    }
+
+    private PodWait(Cause cause, String message, Instant until) {
+        this(cause, Message.of(message), until);
     }
 
     /** What a pod waits for; empty if nothing of this kind is known. */
@@ -75,12 +81,13 @@ public record PodWait(Cause cause, String message, Instant until) {
     }
 
     /** What Kubernetes says about a pod beside its status, for the message of the node; may be empty. */
-    public static String describe(Pod pod, Observation seen, Instant now) {
+    public static Message describe(Pod pod, Observation seen, Instant now) {
         return of(pod, seen, now)
                 .map(PodWait::message)
-                .orElseGet(() -> NodeCondition.isOnSilentHost(pod)
-                        ? "its host " + pod.getSpec().getNodeName() + " does not report, and may be unreachable"
-                        : "");
+                .orElseGet(() -> Message.of(
+                        NodeCondition.isOnSilentHost(pod)
+                                ? "its host " + pod.getSpec().getNodeName() + " does not report, and may be unreachable"
+                                : ""));
     }
 
     /** When a pod that terminates is late; empty for other waits. */
@@ -92,17 +99,27 @@ public record PodWait(Cause cause, String message, Instant until) {
     private static Optional<PodWait> termination(Pod pod, Instant now) {
         String host = pod.getSpec().getNodeName();
         List<String> finalizers = pod.getMetadata().getFinalizers();
-        String message = "the pod does not terminate"
-                + (finalizers.isEmpty() ? "" : ", and has the finalizers " + String.join(", ", finalizers))
-                + (host == null
-                        ? ""
-                        : ". If its host " + host + " is unreachable, start it again. If it is certain that the host is"
-                                + " off, delete its Node, or run: kubectl taint node " + host
-                                + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+        String cause = "the pod does not terminate"
+                + (finalizers.isEmpty() ? "" : ", and has the finalizers " + String.join(", ", finalizers));
+        Message message = host == null
+                ? Message.of(cause)
+                : Message.of(
+                        cause,
+                        "If its host " + host + " is unreachable, start it again",
+                        Remedies.command(
+                                "Only if it is certain that the host is off, delete its Node, or remove all its pods and detach their volumes",
+                                List.of(
+                                        "kubectl",
+                                        "taint",
+                                        "node",
+                                        host,
+                                        "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")));
         return Timestamps.parse(pod.getMetadata().getDeletionTimestamp())
                 .filter(end -> end.isAfter(Timestamps.created(pod)))
                 .map(end -> new PodWait(
-                        Cause.TERMINATION, now.isAfter(end.plus(OVERDUE)) ? message : "", end.plus(TERMINATION)));
+                        Cause.TERMINATION,
+                        now.isAfter(end.plus(OVERDUE)) ? message : Message.of(""),
+                        end.plus(TERMINATION)));
     }
 
     private static Optional<String> withoutVolume(PersistentVolumeClaim claim, Observation seen) {

@@ -1,7 +1,9 @@
 package dev.shardwright.cluster.observation;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.kubernetes.KibanaNames;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -28,6 +30,16 @@ public final class WaitingCause {
     public static String ofCreation(String event) {
         return "Kubernetes refuses the pod: "
                 + ShortText.of(STEPS_OF_CREATION.matcher(event).replaceFirst(""), LONGEST);
+    }
+
+    /** The command that shows what Kubernetes says about a pod. */
+    public static Remedy events(Pod pod) {
+        return Remedies.kubectl(
+                pod,
+                "To see its state and events",
+                "describe",
+                "pod",
+                pod.getMetadata().getName());
     }
 
     static String ofScheduling(String message) {

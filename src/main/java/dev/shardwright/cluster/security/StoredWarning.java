@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.FindingStatus;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.plan.problems.Problem;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,6 +25,7 @@ public final class StoredWarning {
                 .or(() -> Conditions.find(cluster, ConditionType.CredentialsValid.name())
                         .filter(reason::isOf)
                         .map(Condition::getMessage))
-                .map(message -> new Problem(reason, message));
+                .map(message -> new Problem(
+                        reason, Message.stored(message, cluster.getStatus().remedies())));
     }
 }

@@ -7,9 +7,10 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.certificates.CertificateBundle;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -34,7 +35,8 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
     List<Problem> warnings() {
         return names().stream()
                 .flatMap(name -> whyNotWritten(name).stream())
-                .map(why -> new Problem(ConditionReason.TrustSecretUnusable, "spec.http.tls.trustSecrets: " + why))
+                .map(why -> new Problem(
+                        ConditionReason.TrustSecretUnusable, why.withCause("spec.http.tls.trustSecrets: "::concat)))
                 .toList();
     }
 
@@ -96,28 +98,35 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
                 : spec.http().tls().trustSecrets().stream().distinct().toList();
     }
 
-    private Optional<String> whyNotWritten(String name) {
+    private Optional<Message> whyNotWritten(String name) {
         Secret secret = secrets.apply(name).orElse(null);
         String owner = cluster.getMetadata().getName();
         if (secret == null) {
-            return Optional.of("there is no Secret " + name + " in this namespace. Create it, or remove the entry");
+            return Optional.of(
+                    Message.of("there is no Secret " + name + " in this namespace. Create it, or remove the entry"));
         }
         if (Labels.label(secret, Labels.MANAGED_BY).equals(Optional.of(Names.OPERATOR))) {
-            return Optional.of("Secret " + name + " belongs to the operator. Remove the entry");
+            return Optional.of(Message.of("Secret " + name + " belongs to the operator. Remove the entry"));
         }
         if (isSource(name)) {
-            return Optional.of("the cluster also reads certificates from Secret " + name
-                    + ". Give clients another Secret, or remove the entry");
+            return Optional.of(Message.of("the cluster also reads certificates from Secret " + name
+                    + ". Give clients another Secret, or remove the entry"));
         }
         if (Boolean.TRUE.equals(secret.getImmutable())) {
-            return Optional.of("Secret " + name + " is immutable. Create it again without that, or remove the entry");
+            return Optional.of(
+                    Message.of("Secret " + name + " is immutable. Create it again without that, or remove the entry"));
         }
         if (!Labels.annotation(secret, Labels.AUTHORITIES_OF).equals(Optional.of(owner))) {
-            return Optional.of("Secret " + name
-                    + " does not allow this cluster to write its authorities. Run: "
-                    + ClusterCommands.kubectl(
+            return Optional.of(Message.of(
+                    "Secret " + name + " does not allow this cluster to write its authorities",
+                    Remedies.kubectl(
                             cluster,
-                            "annotate secret " + name + " " + Labels.AUTHORITIES_OF + "=" + owner + " --overwrite"));
+                            "To allow it, and so replace what its readers trust",
+                            "annotate",
+                            "secret",
+                            name,
+                            Labels.AUTHORITIES_OF + "=" + owner,
+                            "--overwrite")));
         }
         return Optional.empty();
     }

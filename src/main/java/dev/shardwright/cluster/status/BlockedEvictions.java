@@ -16,10 +16,10 @@ final class BlockedEvictions {
         if (!waitForUser(report)) {
             return Stream.empty();
         }
-        return Finding.advice(Stream.of("no pod can be evicted until the cluster is green, so kubectl drain waits"
+        return Finding.advice("no pod can be evicted until the cluster is green, so kubectl drain waits"
                 + " for these PodDisruptionBudgets: "
                 + ShortList.of(
-                        DisruptionBudgets.pools(report.cluster(), List.of()).keySet())));
+                        DisruptionBudgets.pools(report.cluster(), List.of()).keySet()));
     }
 
     /** A node that returns, or a change that goes on, can still give the replica a place. */

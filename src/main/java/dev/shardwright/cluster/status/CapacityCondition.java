@@ -3,9 +3,9 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.base.capacity.CapacityRisk;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.observation.SizeAdvice;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +15,14 @@ final class CapacityCondition {
     private CapacityCondition() {}
 
     /** The condition, if there is a risk. While it is not known whether there is one, the condition does not change. */
-    static Optional<Condition> of(ReconcileResult report) {
+    static Optional<ClusterCondition> of(ReconcileResult report) {
         if (report.capacity().isEmpty()) {
-            return Conditions.find(report.cluster(), ConditionType.CapacityAtRisk.name());
+            return Conditions.find(report.cluster(), ConditionType.CapacityAtRisk.name())
+                    .map(stored -> new ClusterCondition(stored, Message.of(stored)));
         }
         return report.capacity()
                 .filter(CapacityRisk::exists)
-                .map(risk -> ClusterConditions.of(
+                .map(risk -> ClusterCondition.of(
                         report,
                         ConditionType.CapacityAtRisk,
                         risk.fillsUp() ? ConditionReason.DisksFillUp : ConditionReason.NoRoomForLostNode,

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.SizeAdvice;
@@ -45,8 +46,8 @@ final class ChangeFindings {
         return Stream.of(Finding.now(
                 reason,
                 Finding.CLUSTER,
-                problems.stream().map(Problem::message).collect(Collectors.joining("; "))
-                        + ". Until this is resolved, the operator does not change the nodes"));
+                Message.join("; ", problems.stream().map(Problem::content).toList())
+                        .withAdvice("Until this is resolved, the operator does not change the nodes")));
     }
 
     static Stream<Finding> refusedObjects(ReconcileResult report) {
@@ -63,13 +64,16 @@ final class ChangeFindings {
     static Stream<Finding> registrations(ReconcileResult report) {
         return firstOfEachReason(report.plan().nodes().stream()
                 .filter(ChangeFindings::waitsForRegistrationOfOthers)
-                .map(node -> about(node.node(), ConditionReason.ShutdownRegistered, node.message())));
+                .map(node -> about(node.node(), ConditionReason.ShutdownRegistered, node.content())));
     }
 
     static Stream<Finding> rules(ReconcileResult report) {
         return firstOfEachReason(
                 report.plan().nodes().stream().flatMap(node -> node.blockedBy().map(FOR_PEOPLE_TO_DECIDE::get).stream()
-                        .map(reason -> about(node.node(), reason, node.message() + toKeep(node, reason, report)))));
+                        .map(reason -> about(
+                                node.node(),
+                                reason,
+                                node.content().withCause(cause -> cause + toKeep(node, reason, report))))));
     }
 
     private static String toKeep(NodePlan node, ConditionReason reason, ReconcileResult report) {
@@ -83,7 +87,7 @@ final class ChangeFindings {
         return firstOfEachReason(report.plan().nodes().stream()
                 .flatMap(node -> node.replacement().stream())
                 .flatMap(volume -> volume.refusal().stream()
-                        .map(reason -> about(volume.node().name(), reason, volume.message()))));
+                        .map(reason -> about(volume.node().name(), reason, volume.content()))));
     }
 
     static Stream<Finding> refusedRestart(ReconcileResult report) {
@@ -101,8 +105,8 @@ final class ChangeFindings {
                 .stream();
     }
 
-    private static Finding about(String node, ConditionReason reason, String message) {
-        return Finding.now(reason, node, node + ": " + message);
+    private static Finding about(String node, ConditionReason reason, Message message) {
+        return Finding.now(reason, node, message.withCause(cause -> node + ": " + cause));
     }
 
     private static boolean waitsForRegistrationOfOthers(NodePlan node) {

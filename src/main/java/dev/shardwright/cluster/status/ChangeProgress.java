@@ -44,8 +44,9 @@ final class ChangeProgress {
                         .allMatch(n -> n.state() == State.Member && n.intent() != Intent.Remove);
         return !report.plan().paused()
                 && !turnOfCommand
-                && (ClusterStatusFactory.reconciling(report).getStatus().equals("True")
-                        || (!report.hibernates() && !works(ReadyCondition.of(report))));
+                && (ClusterStatusFactory.reconciling(report).isTrue()
+                        || (!report.hibernates()
+                                && !works(ReadyCondition.of(report).condition())));
     }
 
     /** A handover has its own findings, and its end is no ready cluster. */

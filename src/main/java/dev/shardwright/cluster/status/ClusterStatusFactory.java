@@ -8,27 +8,33 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.ElasticClusterStatusBuilder;
+import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatusBuilder;
 import dev.shardwright.api.OverridableRule;
+import dev.shardwright.api.Remedy;
+import dev.shardwright.api.UpgradeSnapshotStatus;
+import dev.shardwright.api.Verdict;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.DeploymentHealth;
+import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.handover.plan.HandoverProgress;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
 import dev.shardwright.cluster.plan.checks.MasterMajority;
+import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.spec.UpgradeRule;
+import dev.shardwright.cluster.recovery.plan.ClusterRedIndices;
 import dev.shardwright.cluster.verdict.plan.ClusterVerdictRule;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +46,9 @@ import java.util.stream.Stream;
 
 /** Creates the status of an ElasticCluster after a reconcile. */
 public final class ClusterStatusFactory {
+    /** An entry of status.plan, and the message that it shows. */
+    private record NodeEntry(NodePlanStatus status, Message message) {}
+
     private ClusterStatusFactory() {}
 
     public static ElasticClusterStatus of(ReconcileResult report) {
@@ -47,13 +56,28 @@ public final class ClusterStatusFactory {
                 Optional.ofNullable(report.cluster().getStatus());
         Optional<ElasticsearchFacts.Known> facts = report.facts();
         Findings findings = new Findings(report);
-        Condition stalled = findings.stalled();
+        ClusterCondition stalled = findings.stalled();
         Map<String, NodePlanStatus> stored = before.stream()
                 .flatMap(last -> last.plan().stream())
                 .collect(toMap(NodePlanStatus::node, entry -> entry, (one, other) -> one));
         RestartProgress restarts = new RestartProgress(report, stored);
-        List<NodePlanStatus> plan = report.plan().nodes().stream()
+        List<NodeEntry> nodes = report.plan().nodes().stream()
                 .map(node -> entry(node, Optional.ofNullable(stored.get(node.node())), report, restarts))
+                .toList();
+        List<ClusterCondition> conditions = conditions(report, stalled);
+        Optional<Message> waitingFor = waitingFor(report, nodes, stalled);
+        List<KeptCopy> keptCopies = KeptCopiesStatus.of(report);
+        List<Remedy> remedies = Stream.concat(
+                        Stream.of(
+                                        Stream.of(stalled.message()),
+                                        findings.messages(),
+                                        conditions.stream().map(ClusterCondition::message),
+                                        nodes.stream().map(NodeEntry::message),
+                                        waitingFor.stream(),
+                                        ofOtherFields(report))
+                                .flatMap(messages -> messages)
+                                .flatMap(message -> message.remedies().stream()),
+                        keptCopies.stream().map(copy -> KeptCopiesStatus.deletion(copy.name(), report)))
                 .toList();
         ElasticClusterStatus status = ElasticClusterStatusBuilder.builder()
                 .observedGeneration(report.cluster().getMetadata().getGeneration())
@@ -64,15 +88,18 @@ public final class ClusterStatusFactory {
                         .orElse(null))
                 .clusterUUID(report.uuid().orElse(null))
                 .nodes(report.nodes().members() + "/" + report.nodes().wanted())
-                .waitingFor(waitingFor(report, plan, stalled).orElse(null))
+                .waitingFor(waitingFor
+                        .map(message -> message.text(Conditions.LONGEST))
+                        .orElse(null))
                 .bootstrap(bootstrap(report, before.map(ElasticClusterStatus::bootstrap)))
-                .plan(plan)
-                .work(OwnWork.of(report, restarts, stalled.getStatus().equals("True")))
+                .plan(nodes.stream().map(NodeEntry::status).toList())
+                .work(OwnWork.of(report, restarts, stalled.isTrue()))
                 .trials(report.plan().trials().toStatus())
                 .autoscaling(report.sizes())
                 .certificates(report.credentials().certificates())
                 .license(report.credentials().license().installed().orElse(null))
-                .conditions(conditions(report, stalled))
+                .conditions(DeploymentHealth.stalledFirst(
+                        conditions.stream().map(ClusterCondition::condition).toList()))
                 .lastRestart(LastRestart.of(report, before.map(ElasticClusterStatus::lastRestart))
                         .orElse(null))
                 .snapshotsRunningSince(
@@ -85,49 +112,104 @@ public final class ClusterStatusFactory {
                 .plannedChange(PlannedChange.isOnlyCause(report) ? Boolean.TRUE : null)
                 .upgradeSnapshot(report.plan().upgrade().status().orElse(null))
                 .snapshotProgress(report.plan().snapshots().progress())
-                .keptCopies(KeptCopiesStatus.of(report))
+                .keptCopies(keptCopies)
+                .remedies(remedies)
                 .build();
-        return ClusterVerdictRule.judged(report.cluster().getMetadata(), status, report.referrers());
+        Map<String, Message> messages =
+                conditions.stream().collect(toMap(shown -> shown.condition().getType(), ClusterCondition::message));
+        ElasticClusterStatus judged =
+                ClusterVerdictRule.judged(report.cluster().getMetadata(), status, messages, report.referrers());
+        return before.map(ElasticClusterStatus::verdict)
+                .map(last -> withCauseOf(last, judged))
+                .orElse(judged);
+    }
+
+    /**
+     * Keeps the line of the last verdict while its whole message is the same. In a finding that is taken from the stored status,
+     * the cause is no longer apart from the advice, so each start of the operator would change that line.
+     */
+    private static ElasticClusterStatus withCauseOf(Verdict last, ElasticClusterStatus status) {
+        Verdict next = status.verdict();
+        String whole = Objects.requireNonNullElse(next.message(), next.cause());
+        if (next.state() == Verdict.State.Healthy
+                || next.state() != last.state()
+                || next.resource() != null
+                || last.resource() != null
+                || !whole.equals(last.message())) {
+            return status;
+        }
+        return ElasticClusterStatusBuilder.builder(status)
+                .verdict(new Verdict(next.state(), last.cause(), whole, null, null, next.command(), next.problems()))
+                .build();
+    }
+
+    /** The messages of the trials, the recovery, the recovery point, the red indices and the snapshot before an upgrade. */
+    private static Stream<Message> ofOtherFields(ReconcileResult report) {
+        StatusAdditions additions = report.additions();
+        return Stream.of(
+                        report.plan().trials().all().stream().map(Trials.Trial::content),
+                        additions.recoveryMessage().stream(),
+                        additions.recoveryPoint().stream()
+                                .flatMap(point -> Stream.of(point.message(), point.action()))
+                                .filter(Objects::nonNull)
+                                .map(text -> StatusAdditions.quoting(additions.repositories(), text)),
+                        RedIndicesStatus.of(report).stream()
+                                .flatMap(red -> red.unsearched().stream())
+                                .map(text -> Message.stored(
+                                        text,
+                                        additions.repositories().stream()
+                                                .map(ClusterRedIndices::whyUnread)
+                                                .toList())),
+                        report
+                                .plan()
+                                .upgrade()
+                                .status()
+                                .map(UpgradeSnapshotStatus::message)
+                                .map(text -> UpgradeFindings.quoting(report, text))
+                                .stream())
+                .flatMap(messages -> messages);
     }
 
     /**
      * The entry of a node in status.plan. After a step, its last message is kept until shards and the voting
      * configuration are read again.
      */
-    private static NodePlanStatus entry(
+    private static NodeEntry entry(
             NodePlan node, Optional<NodePlanStatus> stored, ReconcileResult report, RestartProgress restarts) {
         NodePlanStatus current = node.toStatus();
         boolean isReading = report.seen().elasticsearch().pollFailure().isEmpty()
                 && node.blockedBy().equals(Optional.of(NodeRule.ClusterStateUnknown));
-        NodePlanStatus shown = stored.filter(last -> isReading
-                        && last.blockedBy() != null
-                        && last.intent() == current.intent()
-                        && last.state().equals(current.state())
-                        && Objects.equals(last.silence(), current.silence()))
-                .orElse(current);
-        return NodePlanStatusBuilder.builder(NodeFacts.added(shown, node, stored, report))
-                .changed(restarts.hasChanged(node.node()))
-                .build();
+        Optional<NodePlanStatus> kept = stored.filter(last -> isReading
+                && last.blockedBy() != null
+                && last.intent() == current.intent()
+                && last.state().equals(current.state())
+                && Objects.equals(last.silence(), current.silence()));
+        return new NodeEntry(
+                NodePlanStatusBuilder.builder(NodeFacts.added(kept.orElse(current), node, stored, report))
+                        .changed(restarts.hasChanged(node.node()))
+                        .build(),
+                kept.map(NodePlanStatus::message).map(report.stored()::message).orElse(node.content()));
     }
 
-    private static List<Condition> conditions(ReconcileResult report, Condition stalled) {
-        List<Condition> conditions =
+    private static List<ClusterCondition> conditions(ReconcileResult report, ClusterCondition stalled) {
+        List<ClusterCondition> conditions =
                 new ArrayList<>(List.of(ReadyCondition.of(report), bootstrapped(report), reconciling(report), stalled));
         List<Problem> warnings = report.credentials().warnings();
         if (!warnings.isEmpty()) {
-            String message = warnings.stream().map(Problem::message).collect(joining("; "));
-            conditions.add(ClusterConditions.of(
+            Message message =
+                    Message.join("; ", warnings.stream().map(Problem::content).toList());
+            conditions.add(ClusterCondition.of(
                     report, ConditionType.CredentialsValid, warnings.getFirst().reason(), message));
         }
         UpgradeRule.requested(report.cluster(), report.seen())
                 .map(result ->
-                        ClusterConditions.of(report, ConditionType.Upgradeable, result.reason(), result.message()))
+                        ClusterCondition.of(report, ConditionType.Upgradeable, result.reason(), result.content()))
                 .map(condition -> keptWhileReading(report, condition))
                 .ifPresent(conditions::add);
         CapacityCondition.of(report).ifPresent(conditions::add);
         List<OverridableRule> ignored = report.cluster().getSpec().update().ignoreRules();
         if (!ignored.isEmpty()) {
-            conditions.add(ClusterConditions.of(
+            conditions.add(ClusterCondition.of(
                     report,
                     ConditionType.Overridden,
                     ConditionReason.RulesIgnored,
@@ -135,16 +217,18 @@ public final class ClusterStatusFactory {
                             + ignored.stream().map(Enum::name).collect(joining(", "))
                             + ". Remove them from the list when the change is done"));
         }
-        return DeploymentHealth.stalledFirst(conditions);
+        return conditions;
     }
 
     /** After a restart of the operator, the last result of the check before an upgrade stays until there is a new one. */
-    private static Condition keptWhileReading(ReconcileResult report, Condition next) {
+    private static ClusterCondition keptWhileReading(ReconcileResult report, ClusterCondition next) {
         if (report.seen().upgrade().isPresent()) {
             return next;
         }
-        return Conditions.find(report.cluster(), next.getType())
-                .filter(earlier -> Objects.equals(earlier.getObservedGeneration(), next.getObservedGeneration()))
+        return Conditions.find(report.cluster(), next.condition().getType())
+                .filter(earlier -> Objects.equals(
+                        earlier.getObservedGeneration(), next.condition().getObservedGeneration()))
+                .map(earlier -> new ClusterCondition(earlier, Message.of(earlier)))
                 .orElse(next);
     }
 
@@ -167,23 +251,27 @@ public final class ClusterStatusFactory {
         return new BootstrapStatus(decision.state(), names, completedAt);
     }
 
-    private static Condition bootstrapped(ReconcileResult report) {
+    private static ClusterCondition bootstrapped(ReconcileResult report) {
         BootstrapDecision decision = report.plan().bootstrap();
         boolean complete = decision.state() == BootstrapStatus.State.Complete;
         Optional<MasterMajority> lost = report.doubt().filter(MasterMajority::certain);
         if (lost.isPresent()) {
-            return ClusterConditions.of(
+            return ClusterCondition.of(
                     report,
                     ConditionType.Bootstrapped,
                     "True",
                     ConditionReason.Stopped,
-                    lost.get().message());
+                    Message.of(lost.get().message()));
         }
-        return ClusterConditions.of(
-                report, ConditionType.Bootstrapped, complete ? "True" : "False", decision.reason(), decision.message());
+        return ClusterCondition.of(
+                report,
+                ConditionType.Bootstrapped,
+                complete ? "True" : "False",
+                decision.reason(),
+                Message.of(decision.message()));
     }
 
-    static Condition reconciling(ReconcileResult report) {
+    static ClusterCondition reconciling(ReconcileResult report) {
         if (report.plan().paused()) {
             return reconciling(
                     report,
@@ -212,7 +300,7 @@ public final class ClusterStatusFactory {
                 return reconciling(
                         report,
                         ConditionReason.ChangesPending,
-                        report.additions().progress(report.cluster()).text());
+                        report.additions().progress(report.cluster()));
             }
             Optional<String> volumes = changingVolumes(report);
             if (volumes.isPresent()) {
@@ -237,12 +325,12 @@ public final class ClusterStatusFactory {
         return reconciling(
                 report,
                 ConditionReason.ChangesPending,
-                steps + (changing.isEmpty() ? "" : ConditionMessages.of(changing)));
+                ConditionMessages.of(changing).withCause(steps::concat));
     }
 
-    private static Condition done(ReconcileResult report) {
+    private static ClusterCondition done(ReconcileResult report) {
         return report.difference()
-                .map(difference -> reconciling(report, ConditionReason.DiffersFromSpec, difference.message()))
+                .map(difference -> reconciling(report, ConditionReason.DiffersFromSpec, difference.content()))
                 .orElseGet(() -> reconciling(report, ConditionReason.Done, "the cluster matches the spec"));
     }
 
@@ -252,26 +340,32 @@ public final class ClusterStatusFactory {
                 : Optional.of("volumes are being enlarged: " + KubernetesWaits.describe(report.growing()));
     }
 
-    private static Condition reconciling(ReconcileResult report, ConditionReason reason, String message) {
-        return ClusterConditions.of(report, ConditionType.Reconciling, reason, message);
+    private static ClusterCondition reconciling(ReconcileResult report, ConditionReason reason, String message) {
+        return reconciling(report, reason, Message.of(message));
     }
 
-    private static Optional<String> waitingFor(ReconcileResult report, List<NodePlanStatus> plan, Condition stalled) {
+    private static ClusterCondition reconciling(ReconcileResult report, ConditionReason reason, Message message) {
+        return ClusterCondition.of(report, ConditionType.Reconciling, reason, message);
+    }
+
+    private static Optional<Message> waitingFor(
+            ReconcileResult report, List<NodeEntry> nodes, ClusterCondition stalled) {
         if (report.plan().paused()) {
-            return Optional.of("spec.paused must be set to false");
+            return Optional.of(Message.of("spec.paused must be set to false"));
         }
-        if (stalled.getStatus().equals("True") || ConditionReason.WaitingForRepository.isOf(stalled)) {
-            return Optional.of(stalled.getReason() + ": " + stalled.getMessage());
+        if (stalled.isTrue() || ConditionReason.WaitingForRepository.isOf(stalled.condition())) {
+            return Optional.of(
+                    stalled.message().withCause(cause -> stalled.condition().getReason() + ": " + cause));
         }
         if (!report.failures().isEmpty()) {
-            return Optional.of(report.failures().getFirst().message());
+            return Optional.of(Message.of(report.failures().getFirst().message()));
         }
         if (report.hibernates()) {
-            return report.isHibernated() ? Optional.empty() : Optional.of("the pods are being stopped");
+            return report.isHibernated() ? Optional.empty() : Optional.of(Message.of("the pods are being stopped"));
         }
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
             return Optional.of(ConditionMessages.withMissing(
-                    report, report.plan().bootstrap().message()));
+                    report, Message.of(report.plan().bootstrap().message())));
         }
         if (report.plan().takesOver()) {
             return Optional.of(TakeoverProgress.of(report));
@@ -280,19 +374,26 @@ public final class ClusterStatusFactory {
             return Optional.of(ConditionMessages.of(report.nodes().missing()));
         }
         if (report.facts().isEmpty()) {
-            return report.seen().elasticsearch().pollFailure().map(ConditionMessages::of);
+            return report.seen()
+                    .elasticsearch()
+                    .pollFailure()
+                    .map(failure -> Message.of(ConditionMessages.of(failure)));
         }
         // Other nodes only wait for one that these rules hold.
         List<String> first = List.of(NodeRule.SnapshotRunning.name(), NodeRule.MinReadyNotReached.name());
-        return plan.stream()
-                .filter(n -> n.blockedBy() != null)
-                .min(Comparator.comparing(n -> !first.contains(n.blockedBy())))
-                .map(n -> n.node() + ": " + n.message() + " [" + n.blockedBy() + "]")
-                .or(() -> report.plan().snapshots().hibernation())
-                .or(() -> changingVolumes(report))
+        return nodes.stream()
+                .filter(n -> n.status().blockedBy() != null)
+                .min(Comparator.comparing(n -> !first.contains(n.status().blockedBy())))
+                .map(n -> new Message(
+                        n.status().node() + ": "
+                                + ShortText.clause(n.message().withoutRemedies().text()) + " ["
+                                + n.status().blockedBy() + "]",
+                        "",
+                        n.message().remedies()))
+                .or(() -> report.plan().snapshots().hibernation().map(Message::of))
+                .or(() -> changingVolumes(report).map(Message::of))
                 .or(() -> report.awaitsData()
-                        ? Optional.of(
-                                report.additions().progress(report.cluster()).text())
-                        : report.additions().advice().stream().findFirst().map(Message::text));
+                        ? Optional.of(report.additions().progress(report.cluster()))
+                        : report.additions().advice().stream().findFirst());
     }
 }

@@ -1,15 +1,16 @@
 package dev.shardwright.cluster.status;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import dev.shardwright.api.BootstrapStatus;
+import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -38,49 +39,63 @@ final class ConditionMessages {
      * The states of these nodes as one message, those with a problem first. For example: d: unknown setting [x].
      * Correct it; a, b: starting.
      */
-    static String of(List<NodePlan> nodes) {
+    static Message of(List<NodePlan> nodes) {
         Collection<List<NodePlan>> groups = nodes.stream()
                 .sorted(Comparator.comparing(node -> !node.view().fails()))
-                .collect(groupingBy(node -> text(node).replace(node.node(), ""), LinkedHashMap::new, toList()))
+                .collect(groupingBy(node -> state(node).text().replace(node.node(), ""), LinkedHashMap::new, toList()))
                 .values();
         int left = groups.stream().skip(MOST_NODES).mapToInt(List::size).sum();
-        return groups.stream()
-                        .limit(MOST_NODES)
-                        .map(group ->
-                                ShortList.of(group.stream().map(NodePlan::node).toList(), MOST_NODES) + ": "
-                                        + text(group.getFirst()))
-                        .collect(joining("; "))
-                + (left > 0 ? "; " + left + " more in status.plan" : "");
+        List<Message> states = groups.stream()
+                .limit(MOST_NODES)
+                .map(group -> state(group.getFirst())
+                        .withCause(cause ->
+                                ShortList.of(group.stream().map(NodePlan::node).toList(), MOST_NODES) + ": " + cause))
+                .toList();
+        return Message.join("; ", states)
+                .withCause(cause -> cause + (left > 0 ? "; " + left + " more in status.plan" : ""));
     }
 
     /** A message about the cluster with the nodes that are not in it. In a cluster that has formed, they are the cause. */
-    static String withMissing(ReconcileResult report, String message) {
+    static Message withMissing(ReconcileResult report, Message message) {
         if (report.nodes().missing().isEmpty()) {
             return message;
         }
         return report.plan().bootstrap().state() == BootstrapStatus.State.Complete
                         || report.nodes().missing().stream()
                                 .anyMatch(node -> node.view().fails())
-                ? of(report.nodes().missing()) + "; " + message
-                : ShortText.clause(message) + "; " + of(report.nodes().missing());
+                ? Message.join("; ", List.of(of(report.nodes().missing()), message))
+                : Message.join(
+                        "; ",
+                        List.of(
+                                message.withCause(ShortText::clause),
+                                of(report.nodes().missing())));
     }
 
     /** Nodes that are in the cluster, but whose pods do not become ready. */
-    static String unready(List<NodePlan> nodes, ReconcileResult report) {
-        return "Elasticsearch lists these nodes, but their pods do not become ready: "
-                + ShortList.of(
+    static Message unready(List<NodePlan> nodes, ReconcileResult report) {
+        List<String> states = nodes.stream()
+                .map(node -> node.message().isEmpty()
+                        ? node.node()
+                        : node.node() + ": " + node.content().cause())
+                .toList();
+        return new Message(
+                        "Elasticsearch lists these nodes, but their pods do not become ready: "
+                                + ShortList.of(states, MOST_NODES)
+                                + report.failedStep()
+                                        .map(f -> ". " + ShortText.clause(f.message()))
+                                        .orElse(""),
+                        "The log of a node can have lines about readiness. Nodes also lose a master that cannot write to its volume: its log then has \"health check of\"."
+                                + " In that case, or if you find no cause, delete the pod of the elected master, or this pod",
                         nodes.stream()
-                                .map(node ->
-                                        node.message().isEmpty() ? node.node() : node.node() + ": " + node.message())
-                                .toList(),
-                        MOST_NODES)
-                + report.failedStep()
-                        .map(f -> ". " + ShortText.clause(f.message()))
-                        .orElse("")
-                + ". For the failed probe, run "
-                + report.commands().kubectl("describe pod " + nodes.getFirst().node())
-                + ". Its log can have lines about readiness. Nodes also lose a master that cannot write to its volume: its log then has \"health check of\"."
-                + " In that case, or if you find no cause, delete the pod of the elected master, or this pod";
+                                .limit(MOST_NODES)
+                                .flatMap(node -> node.content().remedies().stream())
+                                .toList())
+                .withRemedy(report.remedies()
+                        .kubectl(
+                                "To see the failed probe",
+                                "describe",
+                                "pod",
+                                nodes.getFirst().node()));
     }
 
     /** Why there are no current facts from Elasticsearch. */
@@ -106,16 +121,17 @@ final class ConditionMessages {
         };
     }
 
-    static String of(Known known, ClusterCommands commands) {
+    static Message of(Known known, Remedies remedies) {
         ClusterHealth health = known.health();
         return switch (health.status()) {
-            case GREEN -> "green: all shards are assigned";
-            case YELLOW -> "yellow: " + missingCopies(health);
+            case GREEN -> Message.of("green: all shards are assigned");
+            case YELLOW -> Message.of("yellow: " + missingCopies(health));
             case RED ->
                 health.lacksShards()
-                        ? "red: " + missingPrimaries(known, commands)
-                        : "red: Elasticsearch is recovering the cluster state after an election; no shard is known"
-                                + " to be missing";
+                        ? missingPrimaries(known, remedies).withCause("red: "::concat)
+                        : Message.of(
+                                "red: Elasticsearch is recovering the cluster state after an election; no shard is known"
+                                        + " to be missing");
         };
     }
 
@@ -153,43 +169,47 @@ final class ConditionMessages {
         return nodes.isEmpty() ? "" : " of " + ShortList.of(nodes, MOST_NODES);
     }
 
-    private static String missingPrimaries(Known known, ClusterCommands commands) {
+    private static Message missingPrimaries(Known known, Remedies remedies) {
         String missing = "primary shards are missing (copies, with replicas: "
                 + known.health().unassignedShards() + " unassigned, "
                 + known.health().initializingShards() + " starting)";
         return known.explanation()
-                .map(explanation -> explanation.text(commands) + ofCopy(explanation.shard(), commands) + "; " + missing)
-                .orElse(missing + ": see " + commands.explainAllocation());
+                .map(explanation -> withOrigin(explanation, remedies).withCause(cause -> cause + "; " + missing))
+                .orElse(Message.of(missing, AllocationExplanation.command(remedies)));
     }
 
     /**
-     * A remark if the shard is of the copy of a drill or proof; else an empty string. The prefix is searched in the
+     * The explanation, with a remark if the shard is of the copy of a drill or proof. The prefix is searched in the
      * whole name, because a backing index has it in the middle.
      */
-    private static String ofCopy(String shard, ClusterCommands commands) {
-        boolean isOfDrill = CopyName.DRILL.prefixes().anyMatch(shard::contains);
-        return isOfDrill || CopyName.PROOF.prefixes().anyMatch(shard::contains)
-                ? "; this index is the copy of a " + (isOfDrill ? "drill" : "proof")
-                        + ", whose Restore deletes it at its end: see " + commands.kubectl("get esrestore")
-                : "";
+    private static Message withOrigin(AllocationExplanation explanation, Remedies remedies) {
+        Message message = explanation.message(remedies);
+        boolean isOfDrill = CopyName.DRILL.prefixes().anyMatch(explanation.shard()::contains);
+        if (!isOfDrill && CopyName.PROOF.prefixes().noneMatch(explanation.shard()::contains)) {
+            return message;
+        }
+        return message.withCause(cause -> cause + "; this index is the copy of a " + (isOfDrill ? "drill" : "proof")
+                        + ", whose Restore deletes it at its end")
+                .withRemedy(remedies.kubectl("To see that Restore", "get", "esrestore"));
     }
 
     /** Why Elasticsearch refuses writes, and what to do; empty if it does not. */
-    static Optional<String> blockedWrites(Known known, ReconcileResult report) {
+    static Optional<Message> blockedWrites(Known known, ReconcileResult report) {
         WriteBlocks blocks = known.writeBlocks();
         if (!blocks.settings().isEmpty()) {
-            return Optional.of("Elasticsearch refuses writes, because " + String.join(" and ", blocks.settings())
-                    + " is true. To remove the block: "
-                    + DynamicSettings.removal(blocks.settings(), report.commands()));
+            return Optional.of(Message.of(
+                    "Elasticsearch refuses writes, because " + String.join(" and ", blocks.settings()) + " is true",
+                    DynamicSettings.removal("To remove the block", blocks.settings(), report.remedies())));
         }
         return blocks.floodStage().isEmpty()
                 ? Optional.empty()
-                : Optional.of("Elasticsearch refuses writes to " + ShortList.of(blocks.floodStage(), MOST_NODES)
+                : Optional.of(Message.of("Elasticsearch refuses writes to "
+                        + ShortList.of(blocks.floodStage(), MOST_NODES)
                         + ": a disk" + fullDisks(known)
                         + " has exceeded the flood-stage watermark (index.blocks.read_only_allow_delete). Raise"
                         + " storage.size" + otherWaysToRoom(report) + ". The block ends when the disk is below the high"
                         + " watermark"
-                        + SizeAdvice.toGrow(report.cluster().getSpec().nodePools()));
+                        + SizeAdvice.toGrow(report.cluster().getSpec().nodePools())));
     }
 
     /** The end of the advice to enlarge the volumes. The next refresh of a standby would bring deleted indices back. */
@@ -199,10 +219,11 @@ final class ConditionMessages {
                 : ", add nodes, or delete indices that a snapshot has: others are lost";
     }
 
-    private static String text(NodePlan node) {
-        if (!node.message().isEmpty()) {
-            return node.message();
-        }
+    private static Message state(NodePlan node) {
+        return node.message().isEmpty() ? Message.of(withoutMessage(node)) : node.content();
+    }
+
+    private static String withoutMessage(NodePlan node) {
         return switch (node.state()) {
             case Absent -> "no pod yet";
             case Scheduling -> "waiting for a host";

@@ -27,11 +27,13 @@ final class DrainInUpgrade {
                 .filter(explanation -> standsStill && explanation.needsNewerNode())
                 .map(explanation -> new Problem(
                         ConditionReason.NoRoomForShards,
-                        "a copy of " + explanation.shard()
-                                + " needs another node with the new version, because its primary is on one. Raise spec.update.maxSurge to "
-                                + (report.cluster().getSpec().update().maxSurge() + 1L)
-                                + " or more, so that new nodes start before old ones are empty. "
-                                + explanation.text(report.commands())));
+                        explanation
+                                .message(report.remedies())
+                                .withCause(cause -> "a copy of " + explanation.shard()
+                                        + " needs another node with the new version, because its primary is on one. Raise spec.update.maxSurge to "
+                                        + (report.cluster().getSpec().update().maxSurge() + 1L)
+                                        + " or more, so that new nodes start before old ones are empty. "
+                                        + cause)));
     }
 
     /** Whether the node is about to join, to get the new version, or to leave. */

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import java.time.Instant;
@@ -21,23 +22,35 @@ import java.util.stream.Stream;
  * @param deadline when it begins to count. Until then, it may end by itself
  * @param message the cause first, then what to do
  */
-record Finding(ConditionReason reason, String subject, Instant deadline, String message) {
+record Finding(ConditionReason reason, String subject, Instant deadline, Message message) {
 
     static final String CLUSTER = "";
 
     /** The deadline of a finding that counts at once. */
     static final Instant AT_ONCE = Instant.EPOCH;
 
+    Finding(ConditionReason reason, String subject, Instant deadline, String message) {
+        this(reason, subject, deadline, Message.of(message));
+    }
+
     static Finding now(ConditionReason reason, String subject, String message) {
+        return now(reason, subject, Message.of(message));
+    }
+
+    static Finding now(ConditionReason reason, String subject, Message message) {
         return new Finding(reason, subject, AT_ONCE, message);
     }
 
     static Stream<Finding> of(Optional<Problem> problem) {
-        return problem.stream().map(found -> now(found.reason(), CLUSTER, found.message()));
+        return problem.stream().map(found -> now(found.reason(), CLUSTER, found.content()));
     }
 
-    static Stream<Finding> advice(Stream<String> messages) {
+    static Stream<Finding> advice(Stream<Message> messages) {
         return messages.map(message -> now(ConditionReason.ActionRecommended, CLUSTER, message));
+    }
+
+    static Stream<Finding> advice(String message) {
+        return advice(Stream.of(Message.of(message)));
     }
 
     /** One finding for all nodes whose deadline has passed, and one for each later deadline. A node without one has none. */
@@ -45,7 +58,7 @@ record Finding(ConditionReason reason, String subject, Instant deadline, String 
             ReconcileResult report,
             ConditionReason reason,
             Function<NodePlan, Optional<Instant>> deadline,
-            Function<List<NodePlan>, String> message) {
+            Function<List<NodePlan>, Message> message) {
         Map<Instant, List<NodePlan>> groups = new TreeMap<>();
         for (NodePlan node : report.plan().nodes()) {
             deadline.apply(node)

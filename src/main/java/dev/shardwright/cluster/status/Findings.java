@@ -3,9 +3,9 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.FindingStatus;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
-import dev.shardwright.base.kubernetes.status.StalledRule;
-import io.fabric8.kubernetes.api.model.Condition;
+import dev.shardwright.base.util.ShortText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class Findings {
 
     private static final int MOST = 20;
+    private static final int LONGEST_NEWEST = 600;
 
     private static final Set<ConditionReason> BLOCKED_BY_INDICES =
             Set.of(ConditionReason.UpgradeBlocked, ConditionReason.NoRoomForShards, ConditionReason.OnlyCopyOfShard);
@@ -53,37 +54,62 @@ final class Findings {
                 .anyMatch(entry -> check.isExplainedBy(entry.check(), entry.finding(), subject));
     }
 
+    /** The messages of {@link #toStatus}. */
+    Stream<Message> messages() {
+        return due.stream().limit(MOST).map(entry -> entry.finding().message());
+    }
+
     List<FindingStatus> toStatus() {
+        int longest = Conditions.LONGEST - endOfStalled().length();
         return due.stream()
                 .limit(MOST)
                 .map(entry -> new FindingStatus(
                         entry.check().name(),
                         entry.finding().reason().name(),
                         entry.finding().subject(),
-                        Conditions.shortened(entry.finding().message())))
+                        entry.finding().message().text(longest)))
                 .toList();
     }
 
     /** The first finding, with the reasons of others that need a user. If there is only advice, all of it. */
-    Condition stalled() {
+    ClusterCondition stalled() {
+        Finding first = first();
+        Message message = isAdvice(first)
+                ? Message.join(
+                        ". Also: ",
+                        due.stream()
+                                .map(entry -> entry.finding().message().withCause(ShortText::clause))
+                                .distinct()
+                                .toList())
+                : first.message();
+        return ClusterCondition.of(report, ConditionType.Stalled, first.reason(), message)
+                .followedBy(endOfStalled());
+    }
+
+    private Finding first() {
         List<Finding> all = due.stream().map(Entry::finding).toList();
-        if (all.isEmpty()) {
-            return stalled(ConditionReason.NoActionNeeded, "no action needed");
-        }
-        Finding first =
-                all.stream().filter(finding -> !isAdvice(finding)).findFirst().orElse(all.getFirst());
-        if (isAdvice(first)) {
-            return stalled(first.reason(), StalledRule.together(all.stream().map(Finding::message)));
-        }
-        String others = all.stream()
+        return all.stream()
+                .filter(finding -> !isAdvice(finding))
+                .findFirst()
+                .or(() -> all.stream().findFirst())
+                .orElse(Finding.now(ConditionReason.NoActionNeeded, Finding.CLUSTER, "no action needed"));
+    }
+
+    /** What follows the message of the first finding. That message stays whole, so that clients can show it once. */
+    private String endOfStalled() {
+        String others = due.stream()
                 .skip(1)
+                .map(Entry::finding)
                 .filter(Finding::stalls)
                 .map(finding -> finding.reason().name())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return stalled(
-                first.reason(),
-                first.message() + forStandby(first) + (others.isEmpty() ? "" : ". More in status.findings: " + others));
+        return forStandby(first())
+                + (others.isEmpty() ? "" : ". More in status.findings: " + others)
+                + report.additions()
+                        .newest()
+                        .map(text -> ". " + ShortText.of(text, LONGEST_NEWEST))
+                        .orElse("");
     }
 
     /** Says where to follow an advice about indices. A standby restores no backup while a change of its spec waits. */
@@ -92,14 +118,6 @@ final class Findings {
                 ? ". This is a standby, so change indices only at the first site, and revert the spec until a backup has"
                         + " brought that change"
                 : "";
-    }
-
-    private Condition stalled(ConditionReason reason, String message) {
-        return ClusterConditions.of(
-                report,
-                ConditionType.Stalled,
-                reason,
-                message + report.additions().newest().map(text -> ". " + text).orElse(""));
     }
 
     private void add(StatusCheck check, Finding finding) {

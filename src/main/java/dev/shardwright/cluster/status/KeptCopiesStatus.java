@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.KeptCopy;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.capacity.ByteSize;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
@@ -34,7 +35,16 @@ final class KeptCopiesStatus {
                 .map(copy -> new KeptCopy(
                         copy.getKey(),
                         new ByteSize(copy.getValue()).toString(),
-                        report.commands().es("DELETE", "/" + UrlText.of(copy.getKey()))))
+                        deletion(copy.getKey(), report).text()))
                 .toList();
+    }
+
+    static Remedy deletion(String index, ReconcileResult report) {
+        return report.remedies()
+                .plugin(
+                        "To delete the kept copy " + index + " with its documents",
+                        "es",
+                        "DELETE",
+                        "/" + UrlText.of(index));
     }
 }

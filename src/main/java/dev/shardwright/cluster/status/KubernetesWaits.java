@@ -37,7 +37,7 @@ final class KubernetesWaits {
                                 .filter(wait -> wait.cause() == cause)
                                 .map(PodWait::until),
                         nodes -> cause == Cause.VOLUME && nodes.stream().anyMatch(KubernetesWaits::neverHadAVolume)
-                                ? Advice.join(ConditionMessages.of(nodes), OTHER_CLASS)
+                                ? ConditionMessages.of(nodes).withAdvice(OTHER_CLASS)
                                 : ConditionMessages.of(nodes)));
     }
 
@@ -79,7 +79,7 @@ final class KubernetesWaits {
         if (firstDeadline(failing).filter(report.now()::isBefore).isEmpty()) {
             return Stream.empty();
         }
-        return Finding.advice(Stream.of("a resize has failed and is tried again: " + describe(failing)));
+        return Finding.advice("a resize has failed and is tried again: " + describe(failing));
     }
 
     /** Whether a failing node only waits for an image. The kubelet may hide a reported cause behind its back-off message. */

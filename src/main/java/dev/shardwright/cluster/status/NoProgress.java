@@ -4,8 +4,9 @@ import dev.shardwright.api.BootstrapStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
@@ -13,7 +14,6 @@ import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.checks.MasterMajority;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.rules.NodeRule;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,54 +68,56 @@ final class NoProgress {
      * @param verdict why it needs a user
      */
     static Finding diagnosis(ReconcileResult report, String subject, Instant deadline, String verdict) {
-        Condition reconciling = ClusterStatusFactory.reconciling(report);
-        ClusterCommands commands = report.commands();
-        List<String> parts = new ArrayList<>();
-        report.doubt().map(MasterMajority::message).ifPresent(parts::add);
+        ClusterCondition reconciling = ClusterStatusFactory.reconciling(report);
+        Remedies remedies = report.remedies();
+        List<Message> parts = new ArrayList<>();
+        report.doubt().map(MasterMajority::message).map(Message::of).ifPresent(parts::add);
         report.nodes().away().stream()
                 .flatMap(node -> ownCause(node, report).stream())
                 .limit(MOST_NODES)
+                .map(Message::of)
                 .forEach(parts::add);
         boolean knowsCause = !parts.isEmpty();
         if (report.plan().bootstrap().state() != BootstrapStatus.State.Complete) {
-            parts.add(report.plan().bootstrap().message());
+            parts.add(Message.of(report.plan().bootstrap().message()));
         }
         if (report.facts().isEmpty()) {
             report.seen()
                     .elasticsearch()
                     .pollFailure()
-                    .map(failure -> withoutAnswer(failure, knowsCause))
+                    .map(failure -> Message.of(withoutAnswer(failure, knowsCause)))
                     .ifPresent(parts::add);
         }
         if (recoveriesStandStill(report)) {
-            parts.add("shards are being recovered or moved, but nothing is copied. To find their nodes, run "
-                    + commands.es("GET", "/_cat/recovery?active_only&v"));
+            parts.add(Message.of(
+                    "shards are being recovered or moved, but nothing is copied",
+                    remedies.plugin("To find their nodes", "es", "GET", "/_cat/recovery?active_only&v")));
         } else if (ChangeProgress.waitsForShards(report)) {
             parts.add(explanation(report)
-                    .map(shard -> shard.text(commands))
-                    .orElse("shards are not assigned: see " + commands.explainAllocation()));
+                    .map(shard -> shard.message(remedies))
+                    .orElse(Message.of("shards are not assigned", AllocationExplanation.command(remedies))));
         }
         if (report.isRed()) {
-            parts.add("the cluster is red");
+            parts.add(Message.of("the cluster is red"));
         }
         report.nodes().away().stream()
                 .filter(node -> !node.blockedBy().equals(Optional.of(NodeRule.ShutdownInProgress)))
                 .findFirst()
-                .map(node -> whereToLook(node, commands))
+                .map(node -> whereToLook(node, remedies))
                 .ifPresent(parts::add);
-        if (reconciling.getStatus().equals("True")) {
-            parts.add(reconciling.getMessage());
+        if (reconciling.isTrue()) {
+            parts.add(reconciling.message());
         }
         if (parts.isEmpty()) {
-            parts.add(ReadyCondition.of(report).getMessage());
+            parts.add(ReadyCondition.of(report).message());
         }
-        // A long message loses its end.
-        parts.add(1, verdict);
+        // A long message loses its middle.
+        parts.add(1, Message.of(verdict));
         return new Finding(
                 isAboutShards(report) ? ConditionReason.ShardsNotAllocated : ConditionReason.NoProgress,
                 subject,
                 deadline,
-                String.join("; ", parts));
+                Message.join("; ", parts));
     }
 
     /** If a node is away, its shards are only a consequence. */
@@ -154,14 +156,24 @@ final class NoProgress {
                         : "");
     }
 
-    private static String whereToLook(NodePlan node, ClusterCommands commands) {
+    private static Message whereToLook(NodePlan node, Remedies remedies) {
         return switch (node.state()) {
             case Absent ->
-                node.node() + " has no pod: see "
-                        + commands.kubectl(
-                                "describe statefulset " + Names.statefulSet(commands.cluster(), node.pool()));
-            case Joining -> node.node() + " does not join the cluster: see " + commands.kubectl("logs " + node.node());
-            default -> "see " + commands.kubectl("describe pod " + node.node());
+                Message.of(
+                        node.node() + " has no pod",
+                        remedies.kubectl(
+                                "To see the events of its StatefulSet",
+                                "describe",
+                                "statefulset",
+                                Names.statefulSet(remedies.cluster(), node.pool())));
+            case Joining ->
+                Message.of(
+                        node.node() + " does not join the cluster",
+                        remedies.kubectl("To see its log", "logs", node.node()));
+            default ->
+                Message.of(
+                        node.node() + " is not available",
+                        remedies.kubectl("To see its state and events", "describe", "pod", node.node()));
         };
     }
 }

@@ -1,7 +1,9 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.api.Remedy;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeProcess;
@@ -25,7 +27,7 @@ final class NodeStarts {
     private static final Duration USUAL = Duration.ofMinutes(4);
 
     /** A container for which a node waits, and the command that shows its log. */
-    private record Step(String node, Instant since, String logs) {}
+    private record Step(String node, Instant since, Remedy logs) {}
 
     private NodeStarts() {}
 
@@ -53,8 +55,10 @@ final class NodeStarts {
                 reason,
                 Finding.CLUSTER,
                 step.since().plus(time),
-                step.node() + " has been starting for more than " + time.toMinutes()
-                        + " minutes. Check whether its CPU, its volume or a download is too slow: " + step.logs());
+                Message.of(
+                        step.node() + " has been starting for more than " + time.toMinutes() + " minutes",
+                        "Check whether its CPU, its volume or a download is too slow",
+                        step.logs()));
     }
 
     private static Optional<Step> longest(ReconcileResult report) {
@@ -69,15 +73,16 @@ final class NodeStarts {
 
     private static Optional<Step> step(NodePlan node, Pod pod) {
         if (node.state() == NodeCondition.State.Joining) {
-            return NodeProcess.of(pod).flatMap(process -> step(node, process.startedAt(), ""));
+            return NodeProcess.of(pod).flatMap(process -> step(node, process.startedAt(), "logs", node.node()));
         }
         return NodeCondition.runningInitContainer(pod)
                 .filter(init -> !SuspendedPod.NAME.equals(init.getName()))
-                .flatMap(init -> step(node, init.getState().getRunning().getStartedAt(), " -c " + init.getName()));
+                .flatMap(init -> step(
+                        node, init.getState().getRunning().getStartedAt(), "logs", node.node(), "-c", init.getName()));
     }
 
-    private static Optional<Step> step(NodePlan node, String startedAt, String containerOption) {
-        String logs = ClusterCommands.kubectl(node.view().pod().orElseThrow(), "logs " + node.node() + containerOption);
+    private static Optional<Step> step(NodePlan node, String startedAt, String... command) {
+        Remedy logs = Remedies.kubectl(node.view().pod().orElseThrow(), "To see its log", command);
         return Timestamps.parse(startedAt).map(since -> new Step(node.node(), since, logs));
     }
 

@@ -122,7 +122,7 @@ final class Outage {
         return Stream.of(Finding.now(
                 PlannedChange.isOnlyCause(report) ? ConditionReason.PlannedDowntime : ConditionReason.Disrupted,
                 Finding.CLUSTER,
-                ReadyCondition.of(report).getMessage()));
+                ReadyCondition.of(report).message()));
     }
 
     /**

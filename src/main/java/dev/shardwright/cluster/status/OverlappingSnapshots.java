@@ -38,7 +38,7 @@ final class OverlappingSnapshots {
     /** It is only advice, because the operator cannot see whether an eviction waits. */
     static Stream<Finding> ofEvictions(ReconcileResult report) {
         return overlapSince(report, Instant.EPOCH) && !holdChange(report)
-                ? Finding.advice(Stream.of(CAUSE + "no pod can be evicted" + WAY_OUT))
+                ? Finding.advice(CAUSE + "no pod can be evicted" + WAY_OUT)
                 : Stream.empty();
     }
 

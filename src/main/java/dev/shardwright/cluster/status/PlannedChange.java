@@ -59,7 +59,7 @@ public final class PlannedChange {
 
     /** Whether the condition Ready has no other cause. */
     static boolean isOnlyCause(ReconcileResult report) {
-        Condition ready = ReadyCondition.of(report);
+        Condition ready = ReadyCondition.of(report).condition();
         return ConditionReason.PlannedDowntime.isOf(ready)
                 || (ConditionReason.NodesMissing.isOf(ready) && explains(report));
     }

@@ -9,7 +9,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
-import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,7 +25,7 @@ final class ReadyCondition {
 
     private ReadyCondition() {}
 
-    static Condition of(ReconcileResult report) {
+    static ClusterCondition of(ReconcileResult report) {
         if (report.plan().bootstrap().problem().isPresent()) {
             return condition(
                     report, ConditionReason.Stopped, report.plan().bootstrap().message());
@@ -36,7 +36,7 @@ final class ReadyCondition {
                     report,
                     ConditionReason.NotFormed,
                     ConditionMessages.withMissing(
-                            report, report.plan().bootstrap().message()));
+                            report, Message.of(report.plan().bootstrap().message())));
         }
         if (report.hibernates()) {
             return condition(
@@ -55,9 +55,7 @@ final class ReadyCondition {
             return condition(
                     report,
                     report.isStandby() ? ConditionReason.Standby : ConditionReason.Recovering,
-                    ConditionMessages.withMissing(
-                            report,
-                            report.additions().progress(report.cluster()).text()));
+                    ConditionMessages.withMissing(report, report.additions().progress(report.cluster())));
         }
         if (facts.get().health().status() == ClusterHealth.Status.RED) {
             return red(report, facts.get());
@@ -66,15 +64,19 @@ final class ReadyCondition {
             return condition(
                     report,
                     ConditionReason.NodesMissing,
-                    (PlannedChange.explains(report) ? PlannedChange.BEGINNING : "")
-                            + ConditionMessages.of(report.nodes().missing()) + "; "
-                            + report.nodes().members() + " of "
-                            + report.nodes().wanted() + " nodes are in the cluster" + oldNodes(report) + "; health "
-                            + ConditionMessages.of(facts.get(), report.commands()));
+                    Message.join(
+                                    "; " + report.nodes().members() + " of "
+                                            + report.nodes().wanted() + " nodes are in the cluster" + oldNodes(report)
+                                            + "; health ",
+                                    List.of(
+                                            ConditionMessages.of(report.nodes().missing()),
+                                            ConditionMessages.of(facts.get(), report.remedies())))
+                            .withCause(
+                                    cause -> (PlannedChange.explains(report) ? PlannedChange.BEGINNING : "") + cause));
         }
         Optional<Message> handover = HandoverMessages.ready(report);
         if (handover.isPresent()) {
-            return ClusterConditions.of(report, ConditionType.Ready, ConditionReason.Handover, handover.get());
+            return condition(report, ConditionReason.Handover, handover.get());
         }
         return condition(
                 report,
@@ -82,14 +84,14 @@ final class ReadyCondition {
                 (report.nodes().members() == 1
                                 ? "the node is"
                                 : "all " + report.nodes().members() + " nodes are") + " in the cluster; "
-                        + ConditionMessages.of(facts.get(), report.commands())
+                        + ConditionMessages.of(facts.get(), report.remedies()).cause()
                         + ConditionMessages.restoring(report)
                         + ConditionMessages.blockedWrites(facts.get(), report)
                                 .map(why -> "; Elasticsearch refuses writes: see the condition Stalled")
                                 .orElse(""));
     }
 
-    private static Condition withoutAnswer(ReconcileResult report) {
+    private static ClusterCondition withoutAnswer(ReconcileResult report) {
         Optional<PollFailure> failure = report.seen().elasticsearch().pollFailure();
         if (failure.map(f -> WHILE_STARTING.contains(f.problem())).orElse(true)
                 && PlannedChange.explainsOutage(report)) {
@@ -99,25 +101,27 @@ final class ReadyCondition {
         return condition(
                 report,
                 failure.map(ReadyCondition::reason).orElse(ConditionReason.WaitingForElasticsearch),
-                ConditionMessages.withMissing(report, why));
+                ConditionMessages.withMissing(report, Message.of(why)));
     }
 
-    private static Condition red(ReconcileResult report, Known facts) {
+    private static ClusterCondition red(ReconcileResult report, Known facts) {
         if (PlannedChange.explainsOutage(report)) {
             return downtime(report, "some shards are not available");
         }
         ConditionReason reason =
                 facts.health().lacksShards() ? ConditionReason.HealthRed : ConditionReason.StateNotRecovered;
         return condition(
-                report, reason, ConditionMessages.withMissing(report, ConditionMessages.of(facts, report.commands())));
+                report, reason, ConditionMessages.withMissing(report, ConditionMessages.of(facts, report.remedies())));
     }
 
-    private static Condition downtime(ReconcileResult report, String effect) {
-        String cause = report.nodes().missing().isEmpty()
-                ? "the nodes have started and open their shards"
+    private static ClusterCondition downtime(ReconcileResult report, String effect) {
+        Message missing = report.nodes().missing().isEmpty()
+                ? Message.of("the nodes have started and open their shards")
                 : ConditionMessages.of(report.nodes().missing());
         return condition(
-                report, ConditionReason.PlannedDowntime, PlannedChange.BEGINNING + cause + "; meanwhile, " + effect);
+                report,
+                ConditionReason.PlannedDowntime,
+                missing.withCause(cause -> PlannedChange.BEGINNING + cause + "; meanwhile, " + effect));
     }
 
     private static ConditionReason reason(PollFailure pollFailure) {
@@ -135,8 +139,12 @@ final class ReadyCondition {
         };
     }
 
-    private static Condition condition(ReconcileResult report, ConditionReason reason, String message) {
-        return ClusterConditions.of(report, ConditionType.Ready, reason, message);
+    private static ClusterCondition condition(ReconcileResult report, ConditionReason reason, String message) {
+        return condition(report, reason, Message.of(message));
+    }
+
+    private static ClusterCondition condition(ReconcileResult report, ConditionReason reason, Message message) {
+        return ClusterCondition.of(report, ConditionType.Ready, reason, message);
     }
 
     private static String oldNodes(ReconcileResult report) {

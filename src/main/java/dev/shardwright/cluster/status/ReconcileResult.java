@@ -10,7 +10,7 @@ import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.target.Target;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
@@ -258,8 +258,8 @@ public record ReconcileResult(
                 .filter(found -> found.reason() == ConditionReason.VersionDiffers || !awaitsData());
     }
 
-    ClusterCommands commands() {
-        return ClusterCommands.of(cluster);
+    Remedies remedies() {
+        return Remedies.of(cluster);
     }
 
     public boolean isRed() {

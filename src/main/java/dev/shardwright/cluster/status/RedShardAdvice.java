@@ -2,6 +2,7 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -18,38 +19,41 @@ final class RedShardAdvice {
 
     private RedShardAdvice() {}
 
-    static String of(AllocationExplanation shard, ReconcileResult report) {
-        return shard.text(report.commands()) + step(shard, report)
-                + ". The cluster is red: see docs/runbooks/ClusterRed.md";
+    static Message of(AllocationExplanation shard, ReconcileResult report) {
+        return withStep(shard.message(report.remedies()), shard, report)
+                .withAdvice("The cluster is red: see docs/runbooks/ClusterRed.md");
     }
 
-    private static String step(AllocationExplanation shard, ReconcileResult report) {
+    private static Message withStep(Message cause, AllocationExplanation shard, ReconcileResult report) {
         if (shard.isOfFailedRestore()) {
-            return ". Correct this, then restore the index again";
+            return cause.withAdvice("Correct this, then restore the index again");
         }
         if (shard.damagedOn().isPresent()) {
-            return ". To keep its intact documents, repair it while only that node stops: see docs/repair-a-shard.md"
-                    + orRestore(report);
+            return orRestore(
+                    cause.withAdvice(
+                            "To keep its intact documents, repair it while only that node stops: see docs/repair-a-shard.md"),
+                    report);
         }
         if (!shard.hasNoValidCopy()) {
-            return shard.hasGivenUp() ? "" : ". Correct this: see docs/runbooks/ShardsStuck.md";
+            return shard.hasGivenUp() ? cause : cause.withAdvice("Correct this: see docs/runbooks/ShardsStuck.md");
         }
         if (shard.stored().filter(AllocationExplanation.StoredCopy::inSync).isPresent()) {
-            return reopen(shard.stored().orElseThrow().node(), report) + orRestore(report);
+            return orRestore(
+                    cause.withAdvice(reopen(shard.stored().orElseThrow().node(), report)), report);
         }
-        return shard.since().map(since -> newVolumes(since, report)).orElse("")
+        String facts = shard.since().map(since -> newVolumes(since, report)).orElse("")
                 + (report.cluster().getSpec().restoreFrom() == null
                         ? ""
-                        : ". spec.restoreFrom does not act, because the master nodes still have this cluster")
-                + ". If the volume that had the shard still exists, bring that node back with it"
-                + (shard.stored().isPresent() ? ". You can also accept the outdated copy" : "")
-                + orRestore(report);
+                        : ". spec.restoreFrom does not act, because the master nodes still have this cluster");
+        String advice = "If the volume that had the shard still exists, bring that node back with it"
+                + (shard.stored().isPresent() ? ". You can also accept the outdated copy" : "");
+        return orRestore(cause.withCause(text -> text + facts).withAdvice(advice), report);
     }
 
     private static String reopen(String node, ReconcileResult report) {
         return DeletedVolumes.inUse(report.seen()).contains(node)
-                ? ". Do not delete the pod: its volume claim is being deleted, so this last copy would go with it"
-                : ". Correct this, then delete the pod of that node, and keep its volume";
+                ? "Do not delete the pod: its volume claim is being deleted, so this last copy would go with it"
+                : "Correct this, then delete the pod of that node, and keep its volume";
     }
 
     private static String newVolumes(Instant lost, ReconcileResult report) {
@@ -65,19 +69,20 @@ final class RedShardAdvice {
         return nodes.isEmpty() ? "" : ". These nodes have new volumes: " + ShortList.of(nodes);
     }
 
-    private static String orRestore(ReconcileResult report) {
+    private static Message orRestore(Message message, ReconcileResult report) {
         Optional<RecoveryPoint> point = report.additions().recoveryPoint();
-        String why = "kubectl shardwright why " + report.cluster().getMetadata().getName() + " -n "
-                + report.cluster().getMetadata().getNamespace();
+
         if (point.map(RecoveryPoint::newest).isEmpty()) {
-            return ". No complete snapshot is known: " + why
-                    + " shows whether a repository has one. The last step is to give the shard up, with all its documents";
+            return message.withAdvice(
+                            "No complete snapshot is known. The last step is to give the shard up, with all its documents")
+                    .withRemedy(report.remedies().plugin("To see first whether a repository has a snapshot", "why"));
         }
         RecoveryPoint known = point.orElseThrow();
-        return ". Otherwise, if a snapshot has the index, restore it in place, which loses its writes since the snapshot: "
-                + why
-                + " prints the Restore, or says that no snapshot has it. The newest snapshot is "
-                + known.newest()
-                + (known.newest().equals(known.snapshot()) ? " of " + known.startedAt() : "");
+        return message.withAdvice(
+                        "Otherwise, if a snapshot has the index, restore it in place, which loses its writes since the snapshot. The newest snapshot is "
+                                + known.newest()
+                                + (known.newest().equals(known.snapshot()) ? " of " + known.startedAt() : ""))
+                .withRemedy(
+                        report.remedies().plugin("To print the Restore, or see that no snapshot has the index", "why"));
     }
 }

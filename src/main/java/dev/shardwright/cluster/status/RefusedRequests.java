@@ -2,8 +2,10 @@ package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.answer.ServerState;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -44,31 +46,37 @@ final class RefusedRequests {
                         .map(message -> Finding.now(ConditionReason.RequestsRefused, Finding.CLUSTER, message)));
     }
 
-    private static Optional<String> ofPoll(ReconcileResult report) {
+    private static Optional<Message> ofPoll(ReconcileResult report) {
         Optional<ServerState> state =
                 report.seen().elasticsearch().pollFailure().flatMap(PollFailure::serverState);
         if (state.isEmpty()) {
             return Optional.empty();
         }
-        String cause = "Elasticsearch refuses requests, because " + state.get().describe() + ". ";
+        String cause = "Elasticsearch refuses requests, because " + state.get().describe();
         if (state.get() == ServerState.LicenseExpired) {
-            return Optional.of(
-                    cause + "No node restarts until you put a new one into the Secret of spec.license.secretName,"
-                            + " or go back to the free one: "
-                            + report.commands().es("POST", "/_license/start_basic?acknowledge=true"));
+            return Optional.of(Message.of(
+                    cause,
+                    "No node restarts until you put a new one into the Secret of spec.license.secretName",
+                    report.remedies()
+                            .plugin(
+                                    "Or go back to the free license, which turns paid features off",
+                                    "es",
+                                    "POST",
+                                    "/_license/start_basic?acknowledge=true")));
         }
-        return Optional.of(cause
-                + MORE_MEMORY
-                + waiting(report, NodeRule.ClusterStateUnknown)
-                        .filter(node -> node.intent() == Intent.Restart
-                                && report.nodes().missing().isEmpty())
-                        .map(node ->
-                                ". The operator cannot check whether a restart is safe. If shards without a replica may be away for its time: "
-                                        + restart(report, node))
-                        .orElse(""));
+        Message message = Message.of(cause, MORE_MEMORY);
+        return Optional.of(waiting(report, NodeRule.ClusterStateUnknown)
+                .filter(node -> node.intent() == Intent.Restart
+                        && report.nodes().missing().isEmpty())
+                .map(node -> message.withAdvice("The operator cannot check whether a restart is safe")
+                        .withRemedy(restart(
+                                "To restart a node, if shards without a replica may be away for that time",
+                                report,
+                                node)))
+                .orElse(message));
     }
 
-    private static Optional<String> ofRegistration(ReconcileResult report) {
+    private static Optional<Message> ofRegistration(ReconcileResult report) {
         if (report.facts()
                 .flatMap(Known::details)
                 .filter(details -> details.shutdowns() instanceof Shutdowns.Refused)
@@ -77,10 +85,15 @@ final class RefusedRequests {
         }
         return waiting(report, NodeRule.RestartNotRegistered)
                 .or(() -> waiting(report, NodeRule.RemovalNotRegistered))
-                .map(node -> node.node() + ": " + node.message() + ". " + MORE_MEMORY + ": that change does not wait"
-                        + (node.intent() == Intent.Restart
-                                ? ". All other rules allow this restart, so you can also run " + restart(report, node)
-                                : ""));
+                .map(node -> {
+                    Message message = node.content()
+                            .withCause(cause -> node.node() + ": " + cause)
+                            .withAdvice(MORE_MEMORY + ": that change does not wait");
+                    return node.intent() == Intent.Restart
+                            ? message.withRemedy(restart(
+                                    "All other rules allow this restart, so you can also delete the pod", report, node))
+                            : message;
+                });
     }
 
     private static Optional<NodePlan> waiting(ReconcileResult report, NodeRule rule) {
@@ -90,7 +103,7 @@ final class RefusedRequests {
                 .min(Comparator.comparing(node -> node.view().isMasterEligible()));
     }
 
-    private static String restart(ReconcileResult report, NodePlan node) {
-        return report.commands().kubectl("delete pod " + node.node());
+    private static Remedy restart(String description, ReconcileResult report, NodePlan node) {
+        return report.remedies().kubectl(description, "delete", "pod", node.node());
     }
 }

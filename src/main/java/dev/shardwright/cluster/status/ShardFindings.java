@@ -5,6 +5,7 @@ import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
@@ -55,7 +56,7 @@ final class ShardFindings {
             return Stream.of(Finding.now(
                     ConditionReason.ShardsNotAllocated,
                     shard.shard(),
-                    withBlockedRestart(shard.text(report.commands()), report)));
+                    withBlockedRestart(shard.message(report.remedies()), report)));
         }
         return Stream.empty();
     }
@@ -78,12 +79,12 @@ final class ShardFindings {
                     absentHolders(report).stream().map(NodePlan::node).toList();
             return holders.isEmpty()
                     ? Stream.empty()
-                    : Finding.advice(Stream.of("bring back " + ShortList.of(holders)
+                    : Finding.advice("bring back " + ShortList.of(holders)
                             + " first. Do not delete a volume claim: it can hold the last copy of " + shard.shard()
-                            + ", with writes that no snapshot has"));
+                            + ", with writes that no snapshot has");
         }
         return shard.hasObstacle() || BlockedEvictions.waitForUser(report)
-                ? Finding.advice(Stream.of(shard.text(report.commands())))
+                ? Finding.advice(Stream.of(shard.message(report.remedies())))
                 : Stream.empty();
     }
 
@@ -136,11 +137,10 @@ final class ShardFindings {
                 .toList();
     }
 
-    private static String withBlockedRestart(String cause, ReconcileResult report) {
+    private static Message withBlockedRestart(Message cause, ReconcileResult report) {
         return ChangeProgress.isBlocked(report, Set.of(NodeRule.ClusterNotHealthy))
-                ? cause + ". Restarts wait for this shard. If the last change of the spec is the cause, revert it."
-                        + " If only a restart can correct it, set"
-                        + " spec.update.ignoreRules: [ClusterNotHealthy]"
+                ? cause.withAdvice(
+                        "Restarts wait for this shard. If the last change of the spec is the cause, revert it. If only a restart can correct it, set spec.update.ignoreRules: [ClusterNotHealthy]")
                 : cause;
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.Pace;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ final class SlowMaster {
                 .flatMap(known -> known.masterNode().stream())
                 .map(master -> "the master " + master + " is slow: it needs more than "
                         + Pace.IN_TIME.toSeconds() + " seconds to answer, so changes take longer."
-                        + " Request statistics less often, or raise the CPU of its pool"));
+                        + " Request statistics less often, or raise the CPU of its pool")
+                .map(Message::of));
     }
 }

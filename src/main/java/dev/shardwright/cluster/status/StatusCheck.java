@@ -20,9 +20,7 @@ enum StatusCheck {
     RefusedObject(Kind.CAUSE, ChangeFindings::refusedObjects),
     Recovery(Kind.CAUSE_OF_OUTAGE, report -> Finding.of(report.additions().problem())),
     Handover(Kind.CAUSE, report -> Finding.of(HandoverMessages.problem(report))),
-    Trial(
-            Kind.CAUSE,
-            report -> Finding.of(TrialMessages.failure(report.plan().trials().toStatus()))),
+    Trial(Kind.CAUSE, report -> Finding.of(TrialMessages.failure(report.plan().trials()))),
     UpgradeSnapshot(Kind.CAUSE, UpgradeFindings::held),
     RefusedRequest(Kind.CAUSE_OF_OUTAGE, RefusedRequests::of),
     RefusedStep(
@@ -30,7 +28,7 @@ enum StatusCheck {
             report -> Finding.of(
                     report.blockingHandover().isPresent()
                             ? Optional.empty()
-                            : FailedStep.problem(report.seen(), report.plan(), report.commands()))),
+                            : FailedStep.problem(report.seen(), report.plan(), report.remedies()))),
     ShutdownByOthers(Kind.CAUSE, ChangeFindings::registrations),
     BlockingRule(Kind.CAUSE, ChangeFindings::rules),
     BrokenWordList(Kind.CAUSE, WordListFindings::heldRestart),
@@ -69,16 +67,15 @@ enum StatusCheck {
     LateAnswers(Kind.ADVICE, SlowMaster::of),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),
-    Setup(
-            Kind.ADVICE,
-            report -> Finding.advice(report.additions().advice().stream().map(Message::text))),
+    Setup(Kind.ADVICE, report -> Finding.advice(report.additions().advice().stream())),
     Credentials(Kind.ADVICE, report -> report.credentials().warnings().stream()
             .map(warning -> Finding.now(
-                    ConditionReason.ActionRecommended, warning.reason().name(), warning.message()))),
+                    ConditionReason.ActionRecommended, warning.reason().name(), warning.content()))),
     Capacity(
             Kind.ADVICE,
             report -> Finding.advice(CapacityCondition.of(report).stream()
-                    .map(risk -> "see the condition CapacityAtRisk: " + risk.getReason()))),
+                    .map(risk -> Message.of("see the condition CapacityAtRisk: "
+                            + risk.condition().getReason())))),
     Allocation(Kind.ADVICE, ShardFindings::advice),
     Evictions(Kind.ADVICE, BlockedEvictions::of),
     EvictionsBehindSnapshots(Kind.ADVICE, OverlappingSnapshots::ofEvictions),
@@ -86,7 +83,7 @@ enum StatusCheck {
             Kind.ADVICE,
             report -> Finding.advice(report.difference().stream()
                     .filter(found -> found.reason() != ConditionReason.VersionDiffers)
-                    .map(Problem::message)));
+                    .map(Problem::content)));
 
     /** What the findings of a check say. A general finding is left out when an earlier one names its cause. */
     private enum Kind {

@@ -4,6 +4,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConditionType;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.FindingStatus;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -37,13 +38,20 @@ record StoredStatus(ElasticCluster cluster) {
         if (findings().isEmpty()) {
             return Conditions.find(cluster, ConditionType.Stalled.name())
                     .filter(reason::isOf)
-                    .map(stalled -> Finding.now(reason, Finding.CLUSTER, stalled.getMessage()));
+                    .map(stalled -> Finding.now(reason, Finding.CLUSTER, message(stalled.getMessage())));
         }
         return findings().stream()
                 .filter(found ->
                         check.name().equals(found.check()) && reason.name().equals(found.reason()))
                 .findFirst()
-                .map(found -> Finding.now(reason, found.subject(), found.message()));
+                .map(found -> Finding.now(reason, found.subject(), message(found.message())));
+    }
+
+    /** A text of the stored status, with its remedies. */
+    Message message(String text) {
+        return Message.stored(
+                text,
+                cluster.getStatus() == null ? List.of() : cluster.getStatus().remedies());
     }
 
     private List<FindingStatus> findings() {

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.status;
 import static java.util.stream.Collectors.toSet;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
@@ -18,26 +19,27 @@ final class TakeoverProgress {
 
     private TakeoverProgress() {}
 
-    static String of(ReconcileResult report) {
-        return "taking over cluster " + report.cluster().getSpec().takeover().clusterUUID() + ": " + state(report)
-                + ". Next: " + next(report);
+    static Message of(ReconcileResult report) {
+        return Message.join(". Next: ", List.of(state(report), next(report)))
+                .withCause(cause -> "taking over cluster "
+                        + report.cluster().getSpec().takeover().clusterUUID() + ": " + cause);
     }
 
-    private static String state(ReconcileResult report) {
+    private static Message state(ReconcileResult report) {
         long members = report.nodes().members();
         String moved = Plural.of(members, "node has", "nodes have") + " moved";
         if (report.seen().pods().isEmpty()) {
-            return moved;
+            return Message.of(moved);
         }
-        return moved
-                + report.facts()
-                        .map(known ->
-                                oldNodes(report, known) + "; health " + ConditionMessages.of(known, report.commands()))
-                        .or(() -> report.seen()
-                                .elasticsearch()
-                                .pollFailure()
-                                .map(failure -> "; " + ShortText.clause(ConditionMessages.of(failure))))
-                        .orElse("; the operator has no answer from Elasticsearch yet");
+        String why = report.seen()
+                .elasticsearch()
+                .pollFailure()
+                .map(failure -> ShortText.clause(ConditionMessages.of(failure)))
+                .orElse("the operator has no answer from Elasticsearch yet");
+        return report.facts()
+                .map(known -> ConditionMessages.of(known, report.remedies())
+                        .withCause(health -> moved + oldNodes(report, known) + "; health " + health))
+                .orElse(Message.of(moved + "; " + why));
     }
 
     private static String oldNodes(ReconcileResult report, Known known) {
@@ -54,19 +56,20 @@ final class TakeoverProgress {
                         + ")";
     }
 
-    private static String next(ReconcileResult report) {
+    private static Message next(ReconcileResult report) {
         List<String> leaving = report.plan().nodes().stream()
                 .filter(node -> node.intent() == Intent.Remove)
                 .map(NodePlan::node)
                 .toList();
         if (!leaving.isEmpty()) {
-            return "these nodes stop, and keep their volumes: " + ShortList.of(leaving, MOST_NODES);
+            return Message.of("these nodes stop, and keep their volumes: " + ShortList.of(leaving, MOST_NODES));
         }
         if (!report.nodes().missing().isEmpty()) {
-            return "these nodes must join the cluster: "
-                    + ConditionMessages.of(report.nodes().missing());
+            return ConditionMessages.of(report.nodes().missing())
+                    .withCause("these nodes must join the cluster: "::concat);
         }
-        return "the command takeover moves the next node, or removes spec.takeover after the last one. If it does not"
-                + " run, start it again";
+        return Message.of(
+                "the command takeover moves the next node, or removes spec.takeover after the last one. If it does not"
+                        + " run, start it again");
     }
 }

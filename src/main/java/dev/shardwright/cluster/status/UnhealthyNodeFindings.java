@@ -3,6 +3,7 @@ package dev.shardwright.cluster.status;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Nodes that run, but serve nothing: what each has answered at its own address, and the command that ends this. */
 final class UnhealthyNodeFindings {
-    private static final String PAGE = ". See docs/runbooks/NodesMissing.md";
+    private static final String PAGE = "See docs/runbooks/NodesMissing.md";
 
     private UnhealthyNodeFindings() {}
 
@@ -52,7 +53,8 @@ final class UnhealthyNodeFindings {
         return found.map(fault -> Finding.now(
                 ConditionReason.NodeUnhealthy,
                 node.node(),
-                node.node() + " " + answer.get().text() + ". " + advice(fault, node, report) + PAGE));
+                withAdvice(node.node() + " " + answer.get().text(), fault, node, report)
+                        .withAdvice(PAGE)));
     }
 
     /**
@@ -77,10 +79,14 @@ final class UnhealthyNodeFindings {
                         report.stored().wasFound(StatusCheck.SickNode, node.node())
                                 ? Finding.AT_ONCE
                                 : since.plus(Outage.LIMIT),
-                        node.node()
-                                + " has left the cluster and does not join again. If its log has \"this node is unhealthy\","
-                                + " it cannot write to its volume. " + advice(Fault.VOLUME_FAILS, node, report)
-                                + ". Without that line, check the network between the pods, port 9300" + PAGE));
+                        withAdvice(
+                                        node.node()
+                                                + " has left the cluster and does not join again. If its log has \"this node is unhealthy\", it cannot write to its volume",
+                                        Fault.VOLUME_FAILS,
+                                        node,
+                                        report)
+                                .withAdvice("Without that line, check the network between the pods, port 9300")
+                                .withAdvice(PAGE)));
     }
 
     /**
@@ -91,30 +97,50 @@ final class UnhealthyNodeFindings {
         return report.stored()
                 .about(StatusCheck.SickNode, node.node())
                 .filter(found -> node.view().member().isEmpty())
-                .map(found -> Finding.now(ConditionReason.NodeUnhealthy, node.node(), found.message()));
+                .map(found -> Finding.now(
+                        ConditionReason.NodeUnhealthy,
+                        node.node(),
+                        report.stored().message(found.message())));
     }
 
-    private static String advice(Fault fault, NodePlan node, ReconcileResult report) {
-        String soon = " --grace-period=" + UnhealthyNodeRule.GRACE_PERIOD_OF_HANG.toSeconds();
+    private static Message withAdvice(String cause, Fault fault, NodePlan node, ReconcileResult report) {
+        String soon = "--grace-period=" + UnhealthyNodeRule.GRACE_PERIOD_OF_HANG.toSeconds();
         return switch (fault) {
             case VOLUME_FULL ->
-                "A restart does not help: raise spec.nodePools[" + node.pool() + "].storage.size. Delete no files"
-                        + SizeAdvice.toGrow(report.cluster().getSpec().pool(node.pool()).stream()
-                                .toList());
+                Message.of(
+                        cause,
+                        "A restart does not help: raise spec.nodePools[" + node.pool()
+                                + "].storage.size. Delete no files"
+                                + SizeAdvice.toGrow(report.cluster().getSpec().pool(node.pool()).stream()
+                                        .toList()));
             case VOLUME_FAILS ->
-                "A new pod mounts a network volume again. Repair a local disk on its host first. "
-                        + restart(node, "", report);
-            case HANGS -> "It hangs or pauses, and serves nothing. " + nextStep(node) + restart(node, soon, report);
+                withRestart(
+                        Message.of(
+                                cause,
+                                "A new pod mounts a network volume again. Repair a local disk on its host first"),
+                        node,
+                        report);
+            case HANGS ->
+                withRestart(
+                        Message.of(cause + ". It hangs or pauses, and serves nothing", nextStep(node)),
+                        node,
+                        report,
+                        soon);
             case MAY_HANG ->
-                "The probe of its pod notices a hang late or never. If the node answers your applications, check the network"
-                        + " of the operator. Otherwise it hangs. " + restart(node, soon, report);
+                withRestart(
+                        Message.of(
+                                cause,
+                                "The probe of its pod notices a hang late or never. If the node answers your applications, check the network of the operator. Otherwise it hangs"),
+                        node,
+                        report,
+                        soon);
         };
     }
 
     private static String nextStep(NodePlan node) {
         return node.view().restart().isPresent() && node.view().idle()
-                ? "The operator replaces it as requested, unless status.plan names a rule. You need not wait for that. "
-                : "The operator does not restart it, because a pause ends by itself. A hang does not. ";
+                ? "The operator replaces it as requested, unless status.plan names a rule. You need not wait for that"
+                : "The operator does not restart it, because a pause ends by itself. A hang does not";
     }
 
     /**
@@ -142,10 +168,14 @@ final class UnhealthyNodeFindings {
                         ConditionReason.NodeUnhealthy,
                         node.node(),
                         wasFound ? Finding.AT_ONCE : since.plus(Outage.LIMIT),
-                        node.node() + " is not ready, and " + answer.text()
-                                + ". Without an answer of a master, the operator does not restart it. A restart helps"
-                                + " if the cause is in this node or its earlier spec, and not in the network. "
-                                + restart(node, "", report) + ". See docs/no-master.md"));
+                        withRestart(
+                                        Message.of(
+                                                node.node() + " is not ready, and " + answer.text()
+                                                        + ". Without an answer of a master, the operator does not restart it",
+                                                "A restart helps if the cause is in this node or its earlier spec, and not in the network"),
+                                        node,
+                                        report)
+                                .withAdvice("See docs/no-master.md")));
     }
 
     private static boolean allMastersHaveStarted(ReconcileResult report) {
@@ -160,12 +190,14 @@ final class UnhealthyNodeFindings {
         return node.view().pod().flatMap(report.seen().elasticsearch()::ownAnswerOf);
     }
 
-    private static String restart(NodePlan node, String options, ReconcileResult report) {
+    private static Message withRestart(Message message, NodePlan node, ReconcileResult report, String... options) {
         if (report.seen().deletedClaim(node.node()).isPresent()) {
-            return "Do not delete the pod: its claim " + Names.claim(node.node())
-                    + " is being deleted, so its volume would be deleted too";
+            return message.withAdvice("Do not delete the pod: its claim " + Names.claim(node.node())
+                    + " is being deleted, so its volume would be deleted too");
         }
-        return "Restart it with `" + report.commands().kubectl("delete pod " + node.node() + options)
-                + "`. This is safe: its volume is kept";
+        String[] words = Stream.concat(Stream.of("delete", "pod", node.node()), Stream.of(options))
+                .toArray(String[]::new);
+        return message.withRemedy(
+                report.remedies().kubectl("To restart it, which is safe because its volume is kept", words));
     }
 }

@@ -4,8 +4,9 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatus.State;
-import dev.shardwright.base.util.ShortText;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.context.UpgradeHold;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,9 +14,6 @@ import java.util.stream.Stream;
 public final class UpgradeFindings {
     private static final String FIELD = "spec.update.snapshotBeforeUpgrade";
     private static final String PAGE = ". See docs/upgrade-elasticsearch.md#the-snapshot-before-an-upgrade";
-
-    /** The most characters of a cause in a message. It leaves room for the way out. */
-    private static final int LONGEST_CAUSE = 900;
 
     private UpgradeFindings() {}
 
@@ -26,17 +24,19 @@ public final class UpgradeFindings {
                     .map(status -> Finding.now(
                             ConditionReason.UpgradeBlocked,
                             Finding.CLUSTER,
-                            (isDemanded(report) ? FIELD + " is true, and " : "") + "the upgrade to " + status.to()
-                                    + " has no snapshot: " + cause(status)
-                                    + wayOut(report, status) + ". To upgrade without a way back, set "
-                                    + FIELD + ": false" + exposure(report, status) + PAGE));
+                            quoting(report, status.message())
+                                    .withCause(cause -> (isDemanded(report) ? FIELD + " is true, and " : "")
+                                            + "the upgrade to " + status.to() + " has no snapshot: " + cause)
+                                    .withAdvice(wayOut(report, status) + ". To upgrade without a way back, set " + FIELD
+                                            + ": false" + exposure(report, status) + PAGE)));
         }
         return upgrade.status().filter(status -> upgrade.holds() && status.since() != null).stream()
                 .map(status -> Finding.now(
                         ConditionReason.TakingSnapshot,
                         Finding.CLUSTER,
-                        "the upgrade to " + status.to() + " waits for a snapshot: " + cause(status)
-                                + exposure(report, status)));
+                        quoting(report, status.message())
+                                .withCause(cause -> "the upgrade to " + status.to() + " waits for a snapshot: " + cause
+                                        + exposure(report, status))));
     }
 
     /**
@@ -50,6 +50,7 @@ public final class UpgradeFindings {
                 .status()
                 .filter(status -> report.seen().versions().contains(status.from()))
                 .flatMap(status -> warning(report.cluster(), status))
+                .map(text -> quoting(report, text))
                 .stream());
     }
 
@@ -57,7 +58,7 @@ public final class UpgradeFindings {
     public static Optional<String> warning(ElasticCluster cluster, UpgradeSnapshotStatus status) {
         return status.state() == State.Skipped
                         && !Boolean.FALSE.equals(cluster.getSpec().update().snapshotBeforeUpgrade())
-                ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + cause(status)
+                ? Optional.of("the upgrade to " + status.to() + " has no snapshot for a way back: " + status.message()
                         + ". To hold upgrades in this case, set " + FIELD + ": true" + PAGE)
                 : Optional.empty();
     }
@@ -73,9 +74,9 @@ public final class UpgradeFindings {
     private static String wayOut(ReconcileResult report, UpgradeSnapshotStatus status) {
         String revert = "set spec.version back to " + status.from();
         return report.credentials().changesKeystore(report.cluster())
-                ? ". The nodes do not get the changed keys during this wait. If the snapshot needs them, " + revert
+                ? "The nodes do not get the changed keys during this wait. If the snapshot needs them, " + revert
                         + ", wait until the repository is ready, and upgrade again"
-                : ". Correct this, and the upgrade continues. If that needs new pods or keys, first " + revert;
+                : "Correct this, and the upgrade continues. If that needs new pods or keys, first " + revert;
     }
 
     private static String exposure(ReconcileResult report, UpgradeSnapshotStatus status) {
@@ -85,7 +86,16 @@ public final class UpgradeFindings {
                 : "";
     }
 
-    private static String cause(UpgradeSnapshotStatus status) {
-        return ShortText.of(status.message(), LONGEST_CAUSE);
+    /** The message of status.upgradeSnapshot can quote a repository, and can be the stored one. */
+    static Message quoting(ReconcileResult report, String text) {
+        return Message.stored(
+                text,
+                Stream.of(
+                                report.plan().upgrade().remedies(),
+                                StatusAdditions.quoting(report.additions().repositories(), text)
+                                        .remedies(),
+                                report.stored().message(text).remedies())
+                        .flatMap(List::stream)
+                        .toList());
     }
 }

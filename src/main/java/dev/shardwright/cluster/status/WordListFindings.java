@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.status;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.cluster.observation.WordListReading;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import dev.shardwright.cluster.plan.rules.WordListRule;
@@ -30,7 +30,7 @@ final class WordListFindings {
         return Finding.advice(report.seen().wordLists().stream()
                 .flatMap(reading -> reading.broken().stream())
                 .limit(1)
-                .map(WordListReading.Broken::message));
+                .map(broken -> Message.of(broken.message())));
     }
 
     private static Stream<NodePlan> held(ReconcileResult report) {

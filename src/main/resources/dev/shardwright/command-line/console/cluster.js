@@ -4,7 +4,7 @@ import {h} from './dom.js';
 import {backupHistory} from './history.js';
 import {events, isOperatorDown, lists, rows} from './kubernetes.js';
 import {loss} from './loss.js';
-import {Said} from './messages.js';
+import {ShownMessages} from './messages.js';
 import {nodeTable} from './nodes.js';
 import {badge, conditions, link, place, proof, refusals, section, stateOf, table} from './parts.js';
 import {repositoriesOf, runsOf, schedulesOf} from './runs.js';
@@ -25,7 +25,7 @@ export async function clusterPage(cluster) {
         otherResources(cluster),
     ]);
     const {certificates = []} = cluster.status ?? {};
-    const said = new Said();
+    const said = new ShownMessages();
     // Of two parts with the same message, the one that is built first shows it.
     const verdict = verdictOf(cluster, said);
     const cost = loss(cluster, said);

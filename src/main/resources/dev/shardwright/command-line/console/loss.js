@@ -5,7 +5,7 @@ import {badge, facts, isOverdue, link, needsAction} from './parts.js';
 import {age, ago, number} from './text.js';
 
 const OUTCOMES = new Map([
-    ['Stops', 'A recovery would stop and wait for you'],
+    ['Stops', 'A recovery needs your choice'],
     ['StartsEmpty', 'All data: the cluster would start empty'],
 ]);
 
@@ -24,7 +24,6 @@ function cost({spec, status, metadata: {namespace}}, point, said) {
     const restores = point.outcome === 'Restores' && point.startedAt;
     const headline = restores ? ['The changes of the last ', age(point.startedAt), point.missing && ', and the missing data']
         : (OUTCOMES.get(point.outcome) ?? 'Unknown') + (point.untilNextRun ? ', until the next run' : '');
-    if (!restores) said.rest(headline);
     return [
         headed(h('p', {class: 'figure'}, needsAction(point) ? badge('warn', headline) : h('span', {}, headline))),
         facts({
@@ -38,7 +37,7 @@ function cost({spec, status, metadata: {namespace}}, point, said) {
             'Newer than the snapshot': listed(point.newer),
             'Unreadable snapshots': listed(point.unreadable),
         }),
-        toDo(said.rest(point.action), status),
+        toDo(said.once(point.action), status),
         point.message && !said.has(point.message) && h('details', {}, h('summary', {}, 'Details'), paragraph(point.message, status)),
     ];
 }

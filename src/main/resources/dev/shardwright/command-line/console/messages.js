@@ -9,16 +9,20 @@ const PAGE = /((?<![\w/.-])docs\/[\w/-]+\.md(?:#[\w-]+)?)/;
 
 const withLinks = text => text.split(PAGE).map((part, i) => (i % 2 === 0 ? part : h('a', {href: MANUAL + part, target: '_blank', rel: 'noreferrer'}, part)));
 
-/** `lines` has the command line for each part of the text that is a command. */
-function withCommands(text, lines) {
+/** `lines` has the command line for each command that `pattern` finds in the text. */
+function withCommands(text, lines, pattern = [...lines.keys()].sort((a, b) => b.length - a.length).map(literal).join('|')) {
     if (!lines.size) return withLinks(text);
-    const longestFirst = [...lines.keys()].sort((a, b) => b.length - a.length);
-    return text.split(new RegExp(`(${longestFirst.map(literal).join('|')})`)).flatMap((part, i) => (i % 2 === 0 ? withLinks(part) : command(lines.get(part))));
+    return text.split(new RegExp(`(${pattern})`)).flatMap((part, i) => (i % 2 === 0 ? withLinks(part) : command(lines.get(part))));
 }
 
+/** A command counts after its description, or as the whole text. Earlier releases stored no description. */
+const patternOf = ({description, text}) => (description ? `(?<=^|${literal(description)}: )${literal(text)}(?=$|\\.(?!\\S))` : literal(text));
+
 /** A text of the resource with this status. It can quote other people, so only what status.remedies lists is a command. */
-export const message = (text, status) =>
-    withCommands(text, new Map((status?.remedies ?? []).filter(remedy => remedy.text).map(remedy => [remedy.text, commandLine(remedy.command)])));
+export function message(text, status) {
+    const remedies = (status?.remedies ?? []).filter(remedy => remedy.text).sort((a, b) => b.text.length - a.text.length);
+    return withCommands(text, new Map(remedies.map(remedy => [remedy.text, commandLine(remedy.command)])), remedies.map(patternOf).join('|'));
+}
 
 export const paragraph = (text, status) => Boolean(text) && h('p', {}, message(text, status));
 
@@ -44,36 +48,28 @@ export function advice(resource, {type, reason}, said) {
     const commandsIn = text => text.split('`').filter((_, i) => i % 2 === 1);
     const filled = help.replace(/<(\w+)>/g, (placeholder, word) => (known[word] ? quote(known[word]) : placeholder))
         .split('. ').filter(sentence => !commandsIn(sentence).some(text => /<\w+>/.test(text))).join('. ');
-    const rest = said.rest(filled.replaceAll('`', ''));
-    return Boolean(rest) && whatToDo(withCommands(rest, new Map(commandsIn(filled).map(text => [text, withOptions(text)]))));
+    const plain = said.once(filled.replaceAll('`', ''));
+    return Boolean(plain) && whatToDo(withCommands(plain, new Map(commandsIn(filled).map(text => [text, withOptions(text)]))));
 }
 
-const sentences = text => text.split(/(?<=[.;]) /);
-const plain = text => text.toLowerCase().replace(/[.;]$/, '');
+/** Whether a text has this whole message. Only whole words count: node-12 does not have node-1. */
+const contains = (text, part) => new RegExp(`(?<![\\w-])${literal(part)}(?![\\w-])`, 'i').test(text);
 
-/** Whether two messages begin with the same fact. One of them can have a name before it. */
-export function overlap(one, other) {
-    const has = (text, part) => plain(text).includes(plain(sentences(part)[0]));
-    return Boolean(one && other) && (has(one, other) || has(other, one));
-}
+/** Whether one message has all of the other. It can have a name before it. */
+export const overlap = (one, other) => Boolean(one && other) && (contains(one, other) || contains(other, one));
 
-/** What a page has said so far. The operator puts one message into the verdict, conditions, the plan and an event. */
-export class Said {
-    #text = '';
-
-    /** Whole words only: node-1 is not said by node-12. */
-    #contains(sentence) {
-        return new RegExp(`(?<![\\w-])${literal(plain(sentence))}(?![\\w-])`).test(this.#text);
-    }
+/** The messages that a page shows. The operator puts one message into the verdict, conditions, the plan and an event. */
+export class ShownMessages {
+    #messages = [];
 
     has(text) {
-        return sentences(text).every(sentence => this.#contains(sentence));
+        return !text || this.#messages.some(shown => contains(shown, text));
     }
 
-    /** The sentences of a text that are new. From now on, they count as said. */
-    rest(text = '') {
-        const rest = sentences(text).filter(sentence => !this.#contains(sentence)).join(' ').replace(/;$/, '');
-        this.#text += `\n${text.toLowerCase()}`;
-        return rest;
+    /** The whole message, or nothing if the page has it. From now on, it counts as shown. */
+    once(text = '') {
+        if (this.has(text)) return '';
+        this.#messages.push(text);
+        return text;
     }
 }

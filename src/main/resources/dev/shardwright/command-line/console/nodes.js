@@ -11,10 +11,12 @@ const volume = ({Capacity, StorageClass, Status}) => (Status === 'Bound' ? `${Ca
 export function nodeTable({status, metadata: {namespace, name}}, pods, claims, said) {
     const plan = status?.plan ?? [];
     const kept = claims.filter(({Name}) => !plan.some(({node}) => Name === `data-${node}`));
+    // The finding about an unhealthy node has only its own answer.
+    const isExplained = node => status.findings?.some(({reason, subject}) => reason !== 'NodeUnhealthy' && subject?.split(',').includes(node));
     const waitOf = ({node, message}) => {
         const first = plan.find(other => other.message === message).node;
         if (first !== node) return `the same as ${first}`;
-        return said.has(message) ? 'see above' : readable(message, status);
+        return said.has(message) || isExplained(node) ? 'see above' : readable(message, status);
     };
     const rows = table('Nodes', plan, {
         Node: entry => h('span', {class: 'title'}, badge(nodeTone(entry), entry.node), h('small', {}, pods.find(({Name}) => Name === entry.node)?.Node)),
@@ -27,7 +29,7 @@ export function nodeTable({status, metadata: {namespace, name}}, pods, claims, s
         ],
         Logs: ({node, state}) => state !== 'Absent' && copyButton(plugin(namespace, 'logs', name, node), 'logs'),
     }, 'The operator has not planned any node yet.');
-    plan.forEach(({message}) => said.rest(message));
+    plan.forEach(({message}) => said.once(message));
     return [
         h('section', {class: 'plan'}, h('h2', {}, isOperatorDown ? 'Nodes, as last seen' : 'Nodes'), rows),
         kept.length > 0 && section('Volumes without a node', h('p', {class: 'muted'}, 'They are kept with their data. A new node of the same name uses them.'),

@@ -3,7 +3,7 @@ import {clusterPage} from './cluster.js';
 import {command, commandLine, plugin, release} from './commands.js';
 import {h} from './dom.js';
 import {KINDS, SHORT_NAMES, events, lists, resource} from './kubernetes.js';
-import {Said, advice, paragraph} from './messages.js';
+import {ShownMessages, advice, paragraph} from './messages.js';
 import {address, applied, badge, card, clusterOf, conditions, facts, health, lasting, link, nodes, pods, progress, section, stateOf, steps, table, verified} from './parts.js';
 import {clusterOfSnapshot} from './runs.js';
 import {condition as conditionOf, hold, isOutdated, isUnwatched, nextRun, problems, state, toneOf} from './state.js';
@@ -17,7 +17,7 @@ export async function details(plural, namespace, name) {
     const kind = h('p', {class: 'kind'}, `${found.kind} in ${namespace}`);
     const itsFacts = facts(FACTS[found.kind](found));
     if (found.kind === 'ElasticCluster') return [h('div', {class: 'top'}, h('div', {}, kind, h('h1', {}, name)), itsFacts), await clusterPage(found)];
-    const said = new Said();
+    const said = new ShownMessages();
     const parts = PARTS[found.kind]?.(found);
     const shortName = Object.keys(SHORT_NAMES).find(short => SHORT_NAMES[short] === found.kind);
     return [
@@ -55,9 +55,9 @@ function happening(found, said) {
         isOutdated(found) && card('unknown', known.text, h('p', {}, NOT_READ)),
         steps(found),
         progress(found),
-        !all.length && known.tone === 'good' && card('good', words(known.condition.reason), paragraph(said.rest(known.condition.message), found.status)),
+        !all.length && known.tone === 'good' && card('good', words(known.condition.reason), paragraph(said.once(known.condition.message), found.status)),
         all.map(condition => card(toneOf(found, condition), [words(condition.reason), h('small', {}, `${condition.type}: `, lasting(condition))],
-            paragraph(said.rest((condition.type === 'Reconciling' && found.status.waitingFor) || condition.message), found.status),
+            paragraph(said.once((condition.type === 'Reconciling' && found.status.waitingFor) || condition.message), found.status),
             advice(found, condition, said))),
     ];
 }

@@ -125,11 +125,11 @@ class ClusterPageTest extends InBrowser {
     void aMessageAboutAnotherNodeIsNoRepetition() throws IOException {
         openCluster("red");
         assertThat(browser.evaluate("""
-                import('./messages.js').then(({Said}) => {
-                    const said = new Said();
-                    said.rest('waits for node-12. Add a host (1+1)');
-                    return [said.rest('waits for node-1; add a host (1+1)'), said.rest('waits for node-12')].join('|');
-                })""").asText()).isEqualTo("waits for node-1|");
+                import('./messages.js').then(({ShownMessages}) => {
+                    const said = new ShownMessages();
+                    said.once('waits for node-12. Add a host (1+1)');
+                    return [said.once('waits for node-1'), said.once('waits for node-3. Add a host (1+1)'), said.once('waits for node-12')].join('|');
+                })""").asText()).isEqualTo("waits for node-1|waits for node-3. Add a host (1+1)|");
     }
 
     @Test

@@ -149,9 +149,9 @@ class CopiedCommandsTest extends InBrowser {
     void theAdviceForAReasonHasItsCommandsWithTheNames() throws IOException {
         openCluster("red");
         assertThat(browser.evaluate("""
-                import('./messages.js').then(({Said, advice}) => {
+                import('./messages.js').then(({ShownMessages, advice}) => {
                     const cluster = {kind: 'ElasticCluster', metadata: {name: 'red', namespace: 'on-call'}};
-                    return advice(cluster, {type: 'Ready', reason: 'Hibernated'}, new Said()).querySelector('button').dataset.copy;
+                    return advice(cluster, {type: 'Ready', reason: 'Hibernated'}, new ShownMessages()).querySelector('button').dataset.copy;
                 })""").asText()).isEqualTo("kubectl shardwright start red" + HERE);
     }
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
-import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.fakes.ExecutableFile;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -84,10 +83,7 @@ final class PluginUser {
         GenericKubernetesResource wanted = Serialization.unmarshal(yaml, GenericKubernetesResource.class);
         HasMetadata created = client.resource(wanted).inNamespace(namespace).create();
         wanted.setMetadata(created.getMetadata());
-        if (wanted.getApiVersion().startsWith(Names.GROUP)) {
-            wanted.setAdditionalProperty(
-                    "status", ScriptedOperator.withRemedies(wanted.getKind(), wanted.get("status")));
-        }
+
         client.resource(wanted).inNamespace(namespace).updateStatus();
     }
 

@@ -13,7 +13,7 @@ import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreSpec.Conflict;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -90,7 +90,14 @@ class RestoreCommandTest {
     }
 
     private Remedy remedy(String description, String... words) {
-        return new Remedy(description, ClusterCommands.pluginWords(user.namespace(), List.of(words)));
+        return new Remedy(
+                description,
+                new Remedies(user.namespace(), "")
+                        .kubectl(
+                                description,
+                                Stream.concat(Stream.of("shardwright"), Stream.of(words))
+                                        .toArray(String[]::new))
+                        .command());
     }
 
     private void afterTheCheck(String status) {
@@ -421,18 +428,26 @@ class RestoreCommandTest {
     }
 
     @Test
-    void requestsThatResumeLifecyclesStayOneCommand() {
+    void requestsThatAnEarlierReleaseHasJoinedStayOneCommand() {
         String request = "kubectl shardwright es search PUT /%s/_settings -n " + user.namespace();
         afterTheCheck(STARTED
                 + ended(
                         true,
                         "Verified",
-                        "7 documents. To resume: " + request.formatted("a") + " && " + request.formatted("b")));
+                        "7 documents. To resume: " + request.formatted("a") + " && " + request.formatted("b"))
+                + "remedies: [%s, %s]\n"
+                        .formatted(
+                                withoutDescription(request.formatted("a")),
+                                withoutDescription(request.formatted("b"))));
 
         String context = user.kubectl("config", "current-context").strip();
         String pasted = request + " --context=" + context;
 
         assertThat(user.run("restore", "search", "orders", "--context", context).output())
                 .endsWith("To resume:\n  " + pasted.formatted("a") + " && " + pasted.formatted("b") + "\n");
+    }
+
+    private static String withoutDescription(String command) {
+        return "{text: %s, command: [%s]}".formatted(command, command.replace(" ", ", "));
     }
 }

@@ -1,12 +1,6 @@
 package dev.shardwright.apiserver.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.api.ElasticClusterStatus;
-import dev.shardwright.api.Remedy;
-import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.apiserver.ApiServer;
-import dev.shardwright.cli.kubectl.KubectlJson;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
@@ -51,22 +45,6 @@ public final class ScriptedOperator<R extends CustomResource<?, ?>> implements W
                 .formatted(condition("Succeeded", succeeded ? "True" : "False", reason, message));
     }
 
-    /** The status with the commands of its messages, as the operator writes it. */
-    static JsonNode withRemedies(String kind, Object status) {
-        ObjectNode json = (ObjectNode) KubectlJson.tree(Serialization.asJson(status));
-        // The other kinds have commands only in their conditions.
-        List<Remedy> remedies =
-                switch (kind) {
-                    case "ElasticCluster" ->
-                        KubectlJson.as(json, ElasticClusterStatus.class).remedies();
-                    case "Restore" -> KubectlJson.as(json, RestoreStatus.class).remedies();
-                    default ->
-                        KubectlJson.as(json.deepCopy().retain("conditions"), RestoreStatus.class)
-                                .remedies();
-                };
-        return remedies.isEmpty() ? json : json.set("remedies", KubectlJson.tree(Serialization.asJson(remedies)));
-    }
-
     @Override
     public void eventReceived(Action action, R resource) {
         if (action == Action.ADDED) {
@@ -74,9 +52,7 @@ public final class ScriptedOperator<R extends CustomResource<?, ?>> implements W
             Object answer = Serialization.unmarshal("observedGeneration: 1\n" + status.apply(resource), Map.class);
             client.resource(resource)
                     .subresource("status")
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            Serialization.asJson(Map.of("status", withRemedies(resource.getKind(), answer))));
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(Map.of("status", answer)));
         }
     }
 

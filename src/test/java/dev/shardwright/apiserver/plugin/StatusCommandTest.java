@@ -97,12 +97,19 @@ class StatusCommandTest {
         cluster("""
                 verdict:
                   state: NeedsAction
-                  cause: "run kubectl shardwright start es -n shop"
+                  cause: "Run: kubectl shardwright start es -n shop"
                   command: kubectl shardwright why es -n shop
-                  problems: [{resource: esrestore/a, reason: Some, message: "run kubectl shardwright logs es -n shop"}]
-                work: [{message: "run kubectl shardwright resume es -n shop"}]
-                recoveryPoint: {outcome: StartsEmpty, message: "run kubectl shardwright backup es -n shop"}
-                plan: [{node: es-node-0, intent: Keep, state: Member, message: "run kubectl delete pod a -n shop"}]
+                  problems: [{resource: esrestore/a, reason: Some, message: "Run: kubectl shardwright logs es -n shop"}]
+                work: [{message: "Run: kubectl shardwright resume es -n shop"}]
+                recoveryPoint: {outcome: StartsEmpty, message: "Run: kubectl shardwright backup es -n shop"}
+                plan: [{node: es-node-0, intent: Keep, state: Member, message: "Run: kubectl delete pod a -n shop"}]
+                remedies:
+                - {description: Run, text: kubectl shardwright start es -n shop, command: [kubectl, shardwright, start, es, -n, shop]}
+                - {description: Run, text: kubectl shardwright why es -n shop, command: [kubectl, shardwright, why, es, -n, shop]}
+                - {description: Run, text: kubectl shardwright logs es -n shop, command: [kubectl, shardwright, logs, es, -n, shop]}
+                - {description: Run, text: kubectl shardwright resume es -n shop, command: [kubectl, shardwright, resume, es, -n, shop]}
+                - {description: Run, text: kubectl shardwright backup es -n shop, command: [kubectl, shardwright, backup, es, -n, shop]}
+                - {description: Run, text: kubectl delete pod a -n shop, command: [kubectl, delete, pod, a, -n, shop]}
                 """);
         String context =
                 "--context=" + user.kubectl("config", "current-context").strip();
@@ -240,7 +247,8 @@ class StatusCommandTest {
     @Test
     void jsonHasTheVerdictAsItIsWrittenAndACommandForTheSameUser() throws IOException {
         cluster(
-                "verdict: {state: Degraded, cause: 'café \"a\" \\ $HOME', command: kubectl shardwright why es -n shop}");
+                "verdict: {state: Degraded, cause: 'café \"a\" \\ $HOME', command: kubectl shardwright why es -n shop}\n"
+                        + "remedies: [{description: To see why, text: kubectl shardwright why es -n shop, command: [kubectl, shardwright, why, es, -n, shop]}]");
         Path config = Files.writeString(folder.resolve("my config"), user.kubectl("config", "view", "--raw"));
 
         Kubectl status = user.run("status", "es", "-ojson", "--exit-code", "--kubeconfig", config.toString());

@@ -124,6 +124,22 @@ class WhyCommandTest {
     }
 
     @Test
+    void aRedClusterNamesItsShardAfterTheFailingNode() {
+        String log = "kubectl logs es-node-0 -n " + user.namespace();
+        String finding = "es-node-0: the index is too old. To see its log: " + log;
+        cluster(
+                """
+                verdict: {state: Unavailable, cause: "es-node-0: the index is too old", message: "%1$s"}
+                findings: [{check: FailingNode, reason: NodesFailing, subject: es-node-0, message: "%1$s"}]
+                remedies: [{description: To see its log, text: %2$s, command: [%3$s]}]""".formatted(finding, log, log.replace(" ", ", ")),
+                "Ready False HealthRed es-node-0: the index is too old; red: no node has logs[0]. To see its log: "
+                        + log,
+                "Stalled True NodesFailing " + finding);
+
+        assertThat(why("es")).containsOnlyOnce("too old").contains("red: no node has logs[0]");
+    }
+
+    @Test
     void adviceIsSaidOnceAndNotUnderStalled() {
         String action = "most data is gone. Restore it";
         cluster("""
@@ -205,21 +221,21 @@ class WhyCommandTest {
     }
 
     @Test
-    void aCommandGetsTheContextOnceAndOtherTextStaysAsItIs() {
-        String message = "sort -n fails. Run kubectl delete pod a -n shop. Or: kubectl delete pod a -n shop2";
-        cluster(
-                "verdict: {state: NeedsAction, cause: '" + message + "', command: kubectl shardwright why es -n "
-                        + user.namespace() + "}",
-                READY,
-                "Stalled True NodeUnhealthy " + message);
+    void aRemedyGetsTheContextOnceAndQuotedCommandsStayAsTheyAre() {
+        String quoted =
+                "its log says: kubectl delete pod a -n shop. To restart it: kubectl delete pod a -n shop --all. kubectl delete pvc -l app=x -n other";
+        String message = quoted + ". To restart it: kubectl delete pod a -n shop";
+        cluster("""
+                verdict: {state: NeedsAction, cause: '%s', command: kubectl shardwright why es -n %s}
+                remedies:
+                - {description: To restart it, text: kubectl delete pod a -n shop, command: [kubectl, delete, pod, a, -n, shop]}
+                - {description: To see why, text: kubectl shardwright why es -n %2$s, command: [kubectl, shardwright, why, es, -n, %2$s]}""".formatted(message, user.namespace()), READY, "Stalled True NodeUnhealthy " + message);
         String context =
                 "--context=" + user.kubectl("config", "current-context").strip();
 
         assertThat(why("es", context))
-                .startsWith(
-                        "es: NeedsAction: sort -n fails. Run kubectl delete pod a -n shop %s. Or: kubectl delete pod a -n shop2 %1$s\n"
-                                .formatted(context))
-                .containsOnlyOnce("sort -n")
+                .startsWith("es: NeedsAction: " + message + " " + context + "\n")
+                .containsOnlyOnce("its log says")
                 .doesNotContain("Next:");
     }
 

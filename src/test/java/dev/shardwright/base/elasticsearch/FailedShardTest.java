@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.base.elasticsearch.target.Target;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.Shards;
 import java.io.InputStream;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The explanation for a shard copy that has failed begins with its error. */
 class FailedShardTest {
     private static final String CAUSE = "w[0] cannot start: IOException while reading stopwords_path:"
-            + " /usr/share/elasticsearch/config/analysis/stop.txt (no such file). Correct this, then run"
+            + " /usr/share/elasticsearch/config/analysis/stop.txt (no such file). Correct this, then let Elasticsearch try again:"
             + " kubectl shardwright es es POST '/_cluster/reroute?retry_failed=true' -n shop";
 
     @ParameterizedTest
@@ -72,7 +72,7 @@ class FailedShardTest {
     }
 
     private static String explain(String answer) throws Exception {
-        return explanation(answer).text(new ClusterCommands("shop", "es"));
+        return explanation(answer).message(new Remedies("shop", "es")).text();
     }
 
     private static AllocationExplanation explanation(String answer) throws Exception {

@@ -19,11 +19,11 @@ class ShortTextTest {
     }
 
     @Test
-    void aMessageKeepsItsFirstSentencesWhole() {
+    void aLongCauseKeepsItsBeginning() {
         String message = "A fails. Correct it. Or take a risk";
 
-        assertThat(ShortText.firstSentences(message, 35)).isEqualTo(message);
-        assertThat(ShortText.firstSentences(message, 30)).isEqualTo("A fails. Correct it. …");
-        assertThat(ShortText.firstSentences(message, 9)).isEqualTo(ShortText.of(message, 9));
+        assertThat(ShortText.beginning(message, 35)).isEqualTo(message);
+        assertThat(ShortText.beginning(message, 10)).isEqualTo("A fails. …");
+        assertThat(ShortText.beginning("😀".repeat(9), 7)).isEqualTo("😀😀 …");
     }
 }

@@ -80,7 +80,7 @@ class LicenseFileTest {
         LicenseFile file = read(Map.of("license", encoded(content)));
 
         assertThat(file.licenses()).isEmpty();
-        assertThat(file.defect().orElseThrow()).contains(text).doesNotContainIgnoringCase("confidential");
+        assertThat(file.defect().orElseThrow().text()).contains(text).doesNotContainIgnoringCase("confidential");
     }
 
     @Test
@@ -90,9 +90,10 @@ class LicenseFileTest {
                 .hasSize(1);
         assertThat(read(Map.of("a.json", encoded(FILE), "b.json", encoded(FILE)))
                         .defect()
-                        .orElseThrow())
+                        .orElseThrow()
+                        .text())
                 .contains("several keys (a.json, b.json)");
-        assertThat(read(Map.of()).defect().orElseThrow()).contains("is empty");
+        assertThat(read(Map.of()).defect().orElseThrow().text()).contains("is empty");
     }
 
     private LicenseFile read(Map<String, String> data) {

@@ -135,7 +135,8 @@ class ExitCauseTest {
     void outputWithOnlyFramesLeadsToTheLog() {
         assertThat(message(1, "ode.java:331)\n\tat org.elasticsearch.node.Node.<init>(Node.java:191)\n\t... 11 more\n"))
                 .isEqualTo(
-                        "Elasticsearch ended with exit code 1, and the end of its log does not say why. See " + LOGS);
+                        "Elasticsearch ended with exit code 1, and the end of its log does not say why. To see its log: "
+                                + LOGS);
     }
 
     @ParameterizedTest
@@ -153,7 +154,7 @@ class ExitCauseTest {
     void longErrorKeepsBothEnds() {
         assertThat(message(1, "java.lang.IllegalStateException: index [logs] " + "x ".repeat(900) + "is too old"))
                 .startsWith("index [logs] x")
-                .endsWith("is too old. The container ended with exit code 1: see " + LOGS);
+                .endsWith("is too old. The container ended with exit code 1. To see its log: " + LOGS);
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class NodeConditionTest {
     private static final String PULL = ". Correct the podTemplate, or the access to the registry";
     private static final String LOG =
-            ". The container ended with exit code 1: see kubectl logs es-data-0 -c elasticsearch --previous -n ns";
+            ". The container ended with exit code 1. To see its log: kubectl logs es-data-0 -c elasticsearch --previous -n ns";
     private static final String RAISE =
             ". Raise it on the host, or set spec.kernel.maxMapCount.mode to InitContainer or DisableMmap";
 
@@ -103,7 +103,7 @@ class NodeConditionTest {
                 .startsWith("a bootstrap check failed: max virtual memory areas")
                 .endsWith("vm.max_map_count [65530] is too low, increase to at least [262144]" + RAISE)
                 .doesNotContain("\n", "back-off 5m0s")
-                .hasSizeLessThanOrEqualTo(600);
+                .hasSizeLessThanOrEqualTo(612);
         assertThat(NodeCondition.everRan(pod)).isTrue();
     }
 
@@ -243,7 +243,7 @@ class NodeConditionTest {
         assertThat(NodeCondition.of(pod).message())
                 .startsWith("java stack")
                 .endsWith("the cause" + LOG)
-                .hasSizeLessThanOrEqualTo(600);
+                .hasSizeLessThanOrEqualTo(612);
     }
 
     @Test
@@ -251,7 +251,7 @@ class NodeConditionTest {
         assertCondition(
                 pod().ended(2, "Error", null).build(),
                 State.Failing,
-                "Elasticsearch ended with exit code 2, and the end of its log does not say why. See kubectl logs es-data-0 -c elasticsearch --previous -n ns");
+                "Elasticsearch ended with exit code 2, and the end of its log does not say why. To see its log: kubectl logs es-data-0 -c elasticsearch --previous -n ns");
         assertThat(NodeCondition.of(pod().ended(137, null, null).build()).message())
                 .doesNotContain("null");
         assertThat(NodeCondition.of(pod().failed(null, null).build()).message()).doesNotContain("null");
@@ -317,7 +317,7 @@ class NodeConditionTest {
         assertCondition(
                 pod().ended(1, "Error", SHUTDOWN).build(),
                 State.Failing,
-                "Elasticsearch ended with exit code 1, and the end of its log does not say why. See kubectl logs es-data-0 -c elasticsearch --previous -n ns");
+                "Elasticsearch ended with exit code 1, and the end of its log does not say why. To see its log: kubectl logs es-data-0 -c elasticsearch --previous -n ns");
     }
 
     @Test
@@ -341,7 +341,9 @@ class NodeConditionTest {
     }
 
     private static void assertCondition(Pod pod, State state, String message) {
-        assertThat(NodeCondition.of(pod)).isEqualTo(new NodeCondition(state, message));
+        assertThat(NodeCondition.of(pod))
+                .extracting(NodeCondition::state, NodeCondition::message)
+                .containsExactly(state, message);
     }
 
     private static Pods pod() {

@@ -37,7 +37,7 @@ class RefusedRequestsTest {
 
         assertThat(Reports.condition(Reports.of(scene), "Stalled").getMessage())
                 .contains(advice == null ? "is overloaded" : advice);
-        assertThat(ReadyCondition.of(Reports.of(scene)).getReason())
+        assertThat(ReadyCondition.of(Reports.of(scene)).condition().getReason())
                 .isEqualTo(status == 403 ? "LicenseExpired" : "Overloaded");
         assertThat(scene.replaced()).isEmpty();
     }

@@ -45,7 +45,9 @@ class ReportedDifferencesTest {
                         new ErrorResponse(400, "illegal_argument_exception", "[archived.a]", List.of(), List.of())));
         scene.facts(new ElasticsearchFacts(
                 scene.observe().elasticsearch().known(), Optional.empty(), Optional.of(failure)));
-        assertThat(stalled(scene)).startsWith("True RequestRefused: unknown setting [archived.a]. Remove");
+        assertThat(stalled(scene))
+                .startsWith(
+                        "True RequestRefused: unknown setting [archived.a]. The operator continues when you remove");
         assertThat(text(Reports.of(scene), "Reconciling")).contains("retrying: unknown setting [archived.a]");
     }
 

@@ -26,7 +26,7 @@ class UnhealthyNodeFindingsTest {
     void volumeComesFirstAndThenTheCommand() {
         assertThat(stalled(answering(alone(FailureKind.NO_MASTER), State.VOLUME_FAILS, 0)))
                 .startsWith(UNHEALTHY + " cannot write to its volume")
-                .contains("delete pod es-all-0 -n ns`", "its volume is kept");
+                .contains("delete pod es-all-0 -n ns", "its volume is kept");
     }
 
     @Test
@@ -42,7 +42,7 @@ class UnhealthyNodeFindingsTest {
         assertNoFinding(answering(dropped(), state, 20));
         assertThat(stalled(answering(dropped(), state, 45)))
                 .startsWith(UNHEALTHY)
-                .contains("delete pod es-all-0 --grace-period=5 -n ns`");
+                .contains("delete pod es-all-0 --grace-period=5 -n ns");
     }
 
     @Test
@@ -133,7 +133,7 @@ class UnhealthyNodeFindingsTest {
         ReconcileResult report = afterTheLimit(scene);
 
         assertNoFinding(scene);
-        assertThat(Reports.text(report, "Stalled")).startsWith(UNHEALTHY).contains("delete pod es-all-0 -n ns`");
+        assertThat(Reports.text(report, "Stalled")).startsWith(UNHEALTHY).contains("delete pod es-all-0 -n ns");
     }
 
     @Test

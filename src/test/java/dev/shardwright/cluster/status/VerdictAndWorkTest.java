@@ -19,6 +19,7 @@ import dev.shardwright.api.WorkStatus;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth.Status;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
@@ -151,7 +152,13 @@ class VerdictAndWorkTest {
     void yellowDuringARestoreNamesItAndDoesNotClaimThatDataIsAvailable() {
         WorkStatus work = new WorkStatus("esrestore/y2", "restoring orders, 28 %", 28);
         referrers = List.of(new Referrer(
-                namespace(), work.resource(), Working, "Restoring", work.message(), false, Optional.of(work)));
+                namespace(),
+                work.resource(),
+                Working,
+                "Restoring",
+                Message.of(work.message()),
+                false,
+                Optional.of(work)));
 
         Verdict verdict = next(three().answers(
                         a -> a.shards("orders/0: ~es-all-0", "orders/1: -").health(Status.YELLOW)));

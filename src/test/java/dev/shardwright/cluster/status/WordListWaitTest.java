@@ -40,7 +40,7 @@ class WordListWaitTest {
     }
 
     private static Condition stalled(Scene scene) {
-        return new Findings(Reports.of(scene)).stalled();
+        return new Findings(Reports.of(scene)).stalled().condition();
     }
 
     @Test

@@ -1,7 +1,9 @@
 package dev.shardwright.base.elasticsearch.cluster;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.answer.PlainText;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import java.time.Instant;
 import java.util.Collections;
@@ -125,8 +127,27 @@ public record AllocationExplanation(
                 && refusals.keySet().equals(other.refusals.keySet());
     }
 
-    /** The cause for messages. An earlier error is not the cause while Elasticsearch still tries again. */
-    public String text(ClusterCommands commands) {
+    /** The command that asks Elasticsearch for an explanation. */
+    public static Remedy command(Remedies remedies) {
+        return remedies.plugin("To see why a shard is not allocated", "es", "GET", "/_cluster/allocation/explain");
+    }
+
+    /** The cause, with the command that helps if Elasticsearch has given up. */
+    public Message message(Remedies remedies) {
+        boolean needsRetry = isRefused() && hasGivenUp() && damagedOn().isEmpty() && !isOfFailedRestore();
+        return needsRetry
+                ? Message.of(
+                        cause(),
+                        remedies.plugin(
+                                "Correct this, then let Elasticsearch try again",
+                                "es",
+                                "POST",
+                                "/_cluster/reroute?retry_failed=true"))
+                : Message.of(cause());
+    }
+
+    /** An earlier error is not the cause while Elasticsearch still tries again. */
+    private String cause() {
         if (!isRefused()) {
             return shard + " waits for its allocation (" + decision + ")";
         }
@@ -137,8 +158,7 @@ public record AllocationExplanation(
             return "the restore of " + shard + " has failed: " + failure;
         }
         if (hasGivenUp()) {
-            return shard + " cannot start: " + failure + ". Correct this, then run "
-                    + commands.es("POST", "/_cluster/reroute?retry_failed=true");
+            return shard + " cannot start: " + failure;
         }
         if (hasNoValidCopy()) {
             return stored.map(copy -> copy.inSync()

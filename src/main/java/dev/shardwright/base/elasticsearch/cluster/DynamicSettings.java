@@ -2,9 +2,10 @@ package dev.shardwright.base.elasticsearch.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
 import dev.shardwright.base.elasticsearch.http.Request;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +27,15 @@ public record DynamicSettings(
     }
 
     /** The command with which a user removes these settings. */
-    public static String removal(Collection<String> names, ClusterCommands commands) {
+    public static Remedy removal(String description, Collection<String> names, Remedies remedies) {
         String nulls =
                 names.stream().map(name -> new TextNode(name) + ": null").collect(Collectors.joining(", ", "{", "}"));
-        return commands.plugin(
-                "es", "PUT", "/_cluster/settings", "{\"persistent\": " + nulls + ", \"transient\": " + nulls + "}");
+        return remedies.plugin(
+                description,
+                "es",
+                "PUT",
+                "/_cluster/settings",
+                "{\"persistent\": " + nulls + ", \"transient\": " + nulls + "}");
     }
 
     private Map<String, String> inForce() {

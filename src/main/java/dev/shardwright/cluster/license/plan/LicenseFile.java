@@ -5,7 +5,8 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
 import dev.shardwright.base.elasticsearch.license.LicenseType;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.secrets.SecretText;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.base.util.ShortList;
@@ -28,7 +29,7 @@ import java.util.function.Function;
  * @param licenses one, or those of a file for ECK; none if there is a defect
  * @param defect why the Secret cannot be used, and what to do
  */
-public record LicenseFile(String secret, List<SignedLicense> licenses, Optional<String> defect) {
+public record LicenseFile(String secret, List<SignedLicense> licenses, Optional<Message> defect) {
     private static final String KEY = "license";
 
     /** The way out of most defects. */
@@ -54,25 +55,39 @@ public record LicenseFile(String secret, List<SignedLicense> licenses, Optional<
         String name = named.secretName();
         Optional<Secret> secret = secrets.apply(name);
         if (secret.isEmpty()) {
-            String create =
-                    "create secret generic " + ClusterCommands.quoted(name) + " --from-file=license=license.json";
             return Optional.of(broken(
-                    name, "does not exist. Create it from your file: " + ClusterCommands.kubectl(cluster, create)));
+                    name,
+                    Message.of(
+                            "does not exist",
+                            Remedies.kubectl(
+                                    cluster,
+                                    "Create it from your file",
+                                    "create",
+                                    "secret",
+                                    "generic",
+                                    name,
+                                    "--from-file=license=license.json"))));
         }
         try {
             return Optional.of(new LicenseFile(name, licenses(json(value(secret.get()))), Optional.empty()));
         } catch (DefectException e) {
-            return Optional.of(broken(name, e.getMessage()));
+            return Optional.of(broken(name, Message.of(e.getMessage())));
         }
     }
 
-    private static LicenseFile broken(String name, String defect) {
+    private static LicenseFile broken(String name, Message defect) {
         return new LicenseFile(name, List.of(), Optional.of(defect));
     }
 
-    /** @param what continues a sentence that begins with the Secret */
     public Problem warning(String what) {
-        return new Problem(ConditionReason.LicenseNotInstalled, "spec.license: Secret " + secret + " " + what);
+        return warning(Message.of(what));
+    }
+
+    /** @param what continues a sentence that begins with the Secret */
+    public Problem warning(Message what) {
+        return new Problem(
+                ConditionReason.LicenseNotInstalled,
+                what.withCause(text -> "spec.license: Secret " + secret + " " + text));
     }
 
     private static byte[] value(Secret secret) throws DefectException {

@@ -35,7 +35,7 @@ public final class LicenseRule {
     /** @param installed empty if the cluster has no license yet */
     public static Step next(LicenseFile file, Optional<InstalledLicense> installed, Instant now) {
         if (file.defect().isPresent()) {
-            return new Decline(file.defect().get());
+            return new Decline(file.defect().get().text());
         }
         Optional<SignedLicense> wanted = current(file, now);
         if (wanted.isEmpty()) {

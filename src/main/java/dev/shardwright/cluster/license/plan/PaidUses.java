@@ -6,9 +6,11 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.LicenseStatus;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.license.LicenseType;
 import dev.shardwright.base.elasticsearch.license.PaidFeature;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.pod.UserSettings;
@@ -86,11 +88,16 @@ public record PaidUses(ElasticCluster cluster, List<PaidUse> all) {
 
     /** The warning for the status. */
     public Optional<Problem> warning(LicenseStatus license) {
-        String trial = license.type().equals(LicenseType.BASIC.text())
-                ? ". If this cluster has had no trial yet, you can start one of 30 days: "
-                        + ClusterCommands.of(cluster).es("POST", "/_license/start_trial?acknowledge=true")
-                : "";
-        return describe(license).map(text -> new Problem(ConditionReason.NotLicensed, text + trial));
+        Remedy trial = Remedies.of(cluster)
+                .plugin(
+                        "If this cluster has had no trial yet, you can start one of 30 days",
+                        "es",
+                        "POST",
+                        "/_license/start_trial?acknowledge=true");
+        boolean isBasic = license.type().equals(LicenseType.BASIC.text());
+        return describe(license)
+                .map(text ->
+                        new Problem(ConditionReason.NotLicensed, isBasic ? Message.of(text, trial) : Message.of(text)));
     }
 
     /** What a license turns off, and the way out; empty if there is nothing. */

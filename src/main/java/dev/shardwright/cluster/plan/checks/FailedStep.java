@@ -3,8 +3,8 @@ package dev.shardwright.cluster.plan.checks;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
-import dev.shardwright.base.kubernetes.ClusterCommands;
-import dev.shardwright.base.util.ShortText;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.StepFailure;
 import dev.shardwright.cluster.observation.Observation;
@@ -26,7 +26,7 @@ public final class FailedStep {
     }
 
     /** The problem for the status if Elasticsearch refuses a step of the plan until a user does something. */
-    public static Optional<Problem> problem(Observation seen, Plan plan, ClusterCommands commands) {
+    public static Optional<Problem> problem(Observation seen, Plan plan, Remedies remedies) {
         Optional<StepFailure> failure = current(seen, plan);
         if (failure.isEmpty()
                 || failure.get().refusal().isEmpty()
@@ -36,26 +36,37 @@ public final class FailedStep {
         }
         return Optional.of(new Problem(
                 ConditionReason.RequestRefused,
-                ShortText.clause(failure.get().message()) + ". "
-                        + remedy(failure.get().refusal().get(), commands) + ". The operator then continues"));
+                withWayOut(failure.get().message(), failure.get().refusal().get(), remedies)));
     }
 
-    private static String remedy(ErrorResponse error, ClusterCommands commands) {
+    private static Message withWayOut(String cause, ErrorResponse error, Remedies remedies) {
         String text = error.reason() + " " + error.causes();
         if (text.contains("[archived.")) {
-            return "Remove the archived settings: " + DynamicSettings.removal(DynamicSettings.ARCHIVED, commands);
+            return Message.of(
+                    cause,
+                    DynamicSettings.removal(
+                            "The operator continues when you remove the archived settings",
+                            DynamicSettings.ARCHIVED,
+                            remedies));
         }
         if (text.contains("cluster read-only")) {
             // If the cluster also has archived settings, Elasticsearch removes them and the block only together.
-            return "Remove the block: "
-                    + DynamicSettings.removal(
+            return Message.of(
+                    cause,
+                    DynamicSettings.removal(
+                            "The operator continues when you remove the block",
                             List.of("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "archived.*"),
-                            commands);
+                            remedies));
         }
         if (text.contains("cluster.max_voting_config_exclusions")) {
-            return "Raise that setting, or remove the exclusions of other clients: "
-                    + commands.es("DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false");
+            return Message.of(
+                    cause,
+                    remedies.plugin(
+                            "The operator continues when you raise that setting, or remove the exclusions of other clients",
+                            "es",
+                            "DELETE",
+                            "/_cluster/voting_config_exclusions?wait_for_removal=false"));
         }
-        return "Correct this in Elasticsearch";
+        return Message.of(cause, "Correct this in Elasticsearch. The operator then continues");
     }
 }

@@ -1,10 +1,11 @@
 package dev.shardwright.cluster.plan.checks;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.observation.ExitCause;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.WaitingCause;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.plan.rules.NodeRule;
@@ -43,24 +44,23 @@ public final class MinReadyWait {
                 .map(node -> new Problem(ConditionReason.NodesFailing, describe(node)));
     }
 
-    private static String describe(NodePlan node) {
+    private static Message describe(NodePlan node) {
         ReadyTime time = node.readyTime().orElseThrow();
-        return node.node() + " has the change, and has failed " + time.interruptions() + " times to stay ready for "
+        String cause = node.node() + " has the change, and has failed " + time.interruptions()
+                + " times to stay ready for "
                 + time.required().toSeconds() + " s, so no further node gets it. If the change is the cause, revert or"
-                + " correct it. To continue anyway, set update.minReadySeconds: 0. "
-                + lastCrash(node)
-                        .map(cause -> "The last crash: " + cause)
-                        .orElse(node.view()
-                                .pod()
-                                .map(pod -> "See " + ClusterCommands.kubectl(pod, "describe pod " + node.node()))
-                                .orElse("It has no pod now"));
+                + " correct it. To continue anyway, set update.minReadySeconds: 0";
+        return lastCrash(node)
+                .map(crash -> crash.withCause(why -> cause + ". The last crash: " + why))
+                .or(() -> node.view().pod().map(pod -> Message.of(cause, WaitingCause.events(pod))))
+                .orElse(Message.of(cause + ". It has no pod now"));
     }
 
-    private static Optional<String> lastCrash(NodePlan node) {
+    private static Optional<Message> lastCrash(NodePlan node) {
         Optional<Pod> pod = node.view().pod();
         return pod.flatMap(NodeCondition::elasticsearchStatus)
                 .map(ContainerStatus::getLastState)
                 .map(ContainerState::getTerminated)
-                .map(ended -> new ExitCause(pod.orElseThrow(), Names.CONTAINER, ended).text());
+                .map(ended -> new ExitCause(pod.orElseThrow(), Names.CONTAINER, ended).message());
     }
 }

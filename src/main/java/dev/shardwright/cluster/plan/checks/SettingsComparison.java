@@ -2,7 +2,8 @@ package dev.shardwright.cluster.plan.checks;
 
 import dev.shardwright.base.elasticsearch.answer.PlainText;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.plan.checks.SpecComparison.Difference;
 import dev.shardwright.cluster.resources.pod.UserSettings;
 import dev.shardwright.cluster.resources.pod.UserSettings.Entry;
@@ -33,10 +34,7 @@ final class SettingsComparison {
      * @param overridden the persistent and transient settings that replace some of them
      */
     static List<Difference> of(
-            UserSettings written,
-            Map<String, String> started,
-            Map<String, String> overridden,
-            ClusterCommands commands) {
+            UserSettings written, Map<String, String> started, Map<String, String> overridden, Remedies remedies) {
         List<Difference> differences = new ArrayList<>();
         for (Entry entry : written.entries()) {
             String actual = started.get(entry.name());
@@ -47,8 +45,12 @@ final class SettingsComparison {
                 differences.add(new Difference(
                         asked,
                         "it is " + shown(dynamic),
-                        "A persistent or transient setting of the cluster overrides it. Remove it from the spec, or from the"
-                                + " cluster: " + DynamicSettings.removal(List.of(entry.name()), commands)));
+                        Message.of(
+                                "A persistent or transient setting of the cluster overrides it",
+                                DynamicSettings.removal(
+                                        "Remove it from the spec, or from the cluster",
+                                        List.of(entry.name()),
+                                        remedies))));
             } else if (entry.isLiteral() && actual == null && isAlwaysReported(entry.name())) {
                 differences.add(new Difference(
                         asked,

@@ -6,8 +6,9 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.cluster.NodeSetup;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.plan.Plan;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +38,14 @@ public final class SpecComparison {
     private SpecComparison() {}
 
     /** A difference between the spec and what a node reports. Equal differences on several nodes are reported once. */
-    record Difference(String asked, String actual, String advice) {
-        private String on(List<String> nodes) {
-            return asked + ", but " + actual + " on " + ShortList.of(nodes, MOST_NODES) + ". " + advice;
+    record Difference(String asked, String actual, Message why) {
+        Difference(String asked, String actual, String why) {
+            this(asked, actual, Message.of(why));
+        }
+
+        private Message on(List<String> nodes) {
+            return why.withCause(
+                    text -> asked + ", but " + actual + " on " + ShortList.of(nodes, MOST_NODES) + ". " + text);
         }
     }
 
@@ -71,12 +76,11 @@ public final class SpecComparison {
                 add(others, plugins(cluster.getSpec(), setup), node);
                 add(
                         others,
-                        SettingsComparison.of(
-                                settings, setup.settings(), node.overridden(), ClusterCommands.of(cluster)),
+                        SettingsComparison.of(settings, setup.settings(), node.overridden(), Remedies.of(cluster)),
                         node);
             }
         }
-        List<String> all = Stream.concat(versions.entrySet().stream(), others.entrySet().stream())
+        List<Message> all = Stream.concat(versions.entrySet().stream(), others.entrySet().stream())
                 .map(difference -> difference.getKey().on(difference.getValue()))
                 .toList();
         if (all.isEmpty()) {
@@ -84,8 +88,11 @@ public final class SpecComparison {
         }
         return Optional.of(new Problem(
                 versions.isEmpty() ? ConditionReason.DiffersFromSpec : ConditionReason.VersionDiffers,
-                all.stream().limit(MOST_DIFFERENCES).collect(Collectors.joining("; "))
-                        + (all.size() > MOST_DIFFERENCES ? "; and " + (all.size() - MOST_DIFFERENCES) + " more" : "")));
+                Message.join("; ", all.stream().limit(MOST_DIFFERENCES).toList())
+                        .withCause(listed -> listed
+                                + (all.size() > MOST_DIFFERENCES
+                                        ? "; and " + (all.size() - MOST_DIFFERENCES) + " more"
+                                        : ""))));
     }
 
     private static void add(Map<Difference, List<String>> all, List<Difference> found, Node node) {

@@ -6,7 +6,8 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodeRole;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Details;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
@@ -43,7 +44,7 @@ public final class PlanContext {
     private final Optional<Known> facts;
     private final ShardTable shards;
     private final List<List<String>> rolesOfMembers;
-    private final Map<Function<PlanContext, Optional<String>>, Optional<String>> findings = new HashMap<>();
+    private final Map<Function<PlanContext, Optional<Message>>, Optional<Message>> findings = new HashMap<>();
     private final Map<String, Optional<Long>> unknownSizes = new HashMap<>(); // by node, computed when needed
     private TierRemoval tierRemoval; // computed when needed
     private List<List<String>> rolesInTiers; // computed when needed
@@ -97,8 +98,8 @@ public final class PlanContext {
         return cluster;
     }
 
-    public ClusterCommands commands() {
-        return ClusterCommands.of(cluster());
+    public Remedies remedies() {
+        return Remedies.of(cluster());
     }
 
     public boolean takesOver() {
@@ -162,7 +163,7 @@ public final class PlanContext {
     }
 
     /** The result of a check of the whole cluster, which runs once for all nodes. The check must be a constant. */
-    public Optional<String> once(Function<PlanContext, Optional<String>> check) {
+    public Optional<Message> once(Function<PlanContext, Optional<Message>> check) {
         return findings.computeIfAbsent(check, c -> c.apply(this));
     }
 

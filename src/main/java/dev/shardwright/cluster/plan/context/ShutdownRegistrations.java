@@ -1,7 +1,8 @@
 package dev.shardwright.cluster.plan.context;
 
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import java.util.Locale;
@@ -38,11 +39,15 @@ public final class ShutdownRegistrations {
     }
 
     /** The part of a node's message that describes the registration of another client, and how to remove it. */
-    public static String describeForeign(Shutdowns.Entry shutdown, ClusterCommands commands) {
-        return "another client has registered its shutdown (type "
-                + shutdown.type().toLowerCase(Locale.ROOT) + ", reason \""
-                + ShortText.of(shutdown.reason(), LONGEST_REASON)
-                + "\"). When the registration is no longer needed, remove it: "
-                + commands.es("DELETE", "/_nodes/" + shutdown.nodeId() + "/shutdown");
+    public static Message describeForeign(Shutdowns.Entry shutdown, Remedies remedies) {
+        return Message.of(
+                "another client has registered its shutdown (type "
+                        + shutdown.type().toLowerCase(Locale.ROOT) + ", reason \""
+                        + ShortText.of(shutdown.reason(), LONGEST_REASON) + "\")",
+                remedies.plugin(
+                        "When the registration is no longer needed, remove it",
+                        "es",
+                        "DELETE",
+                        "/_nodes/" + shutdown.nodeId() + "/shutdown"));
     }
 }

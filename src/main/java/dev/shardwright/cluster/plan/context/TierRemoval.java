@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.cluster.AllocationFilters;
 import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
 import dev.shardwright.cluster.observation.Observation;
@@ -129,14 +130,14 @@ public final class TierRemoval {
     }
 
     /** Why an index cannot leave a tier of this node, whatever room the next tier has. */
-    public Optional<String> obstacle(NodeView node) {
+    public Optional<Message> obstacle(NodeView node) {
         return s.details().indices().values().stream()
                 .sorted(Comparator.comparing(IndexInfo::name))
                 .flatMap(index -> obstacle(index, node).stream())
                 .findFirst();
     }
 
-    private Optional<String> obstacle(IndexInfo index, NodeView drained) {
+    private Optional<Message> obstacle(IndexInfo index, NodeView drained) {
         List<String> preferred = preferredBy(index);
         Move move = moves.get(preferred);
         if (move == null || !drained.serves(move.from().getFirst())) {
@@ -147,22 +148,24 @@ public final class TierRemoval {
         String keep = ", or keep a node with the role " + tier;
         String setting = "index.routing.allocation." + AllocationFilters.TIERS;
         if (DataTiers.isPartiallyMounted(index)) {
-            return Optional.of(cause + "it is a partially mounted snapshot. Keep a node with the role " + tier
-                    + ", or delete the index: only that snapshot then has its documents");
+            return Optional.of(Message.of(cause + "it is a partially mounted snapshot. Keep a node with the role "
+                    + tier + ", or delete the index: only that snapshot then has its documents"));
         }
         if (move.to().isEmpty()) {
-            return Optional.of(cause + "its setting " + setting + " is " + String.join(",", preferred)
-                    + ", and no remaining node is in one of these tiers. Set it to a tier that stays" + keep);
+            return Optional.of(Message.of(cause + "its setting " + setting + " is " + String.join(",", preferred)
+                    + ", and no remaining node is in one of these tiers. Set it to a tier that stays" + keep));
         }
         if (!fallsBack()) {
-            return Optional.of(cause + "Elasticsearch uses the next preferred tier for a drain only from version 8.11."
-                    + " Remove " + tier + " from its setting " + setting + keep);
+            return Optional.of(
+                    Message.of(cause + "Elasticsearch uses the next preferred tier for a drain only from version 8.11."
+                            + " Remove " + tier + " from its setting " + setting + keep));
         }
         return s.nodes().stream()
                 .filter(node -> node.serves(tier) && node.isRegisteredByOthers())
                 .filter(node -> !node.shutdown().orElseThrow().isRemoval())
                 .findFirst()
-                .map(node -> cause + node.name() + " counts for it, because "
-                        + ShutdownRegistrations.describeForeign(node.shutdown().orElseThrow(), s.commands()));
+                .map(node -> ShutdownRegistrations.describeForeign(
+                                node.shutdown().orElseThrow(), s.remedies())
+                        .withCause(why -> cause + node.name() + " counts for it, because " + why));
     }
 }

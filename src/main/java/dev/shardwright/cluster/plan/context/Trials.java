@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.context;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialStatus;
 import dev.shardwright.api.TrialStatus.State;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.trial.resources.TrialRecord;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
@@ -21,7 +22,7 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
     /**
      * The trial of one pool.
      *
-     * @param message what it waits for, or why it has ended so; empty if the template has passed without a trial pod
+     * @param content what it waits for, or why it has ended so; empty if the template has passed without a trial pod
      * @param keepsTemplate whether the StatefulSet keeps its template and its size while any trial has not passed, so
      *     that an evicted node starts again
      * @param deadlines the times at which the same observation leads to another state or step
@@ -29,10 +30,25 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
     public record Trial(
             NodePool pool,
             State state,
-            String message,
+            Message content,
             boolean keepsTemplate,
             Optional<Step> step,
             List<Instant> deadlines) {
+
+        public Trial(
+                NodePool pool,
+                State state,
+                String message,
+                boolean keepsTemplate,
+                Optional<Step> step,
+                List<Instant> deadlines) {
+            this(pool, state, Message.of(message), keepsTemplate, step, deadlines);
+        }
+
+        /** The whole text. A status needs the content. */
+        public String message() {
+            return content.text();
+        }
 
         /** False if only admission is checked. */
         public boolean hasPod() {

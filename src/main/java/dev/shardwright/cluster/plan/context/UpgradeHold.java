@@ -1,8 +1,10 @@
 package dev.shardwright.cluster.plan.context;
 
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param create the Snapshot to create
  * @param cancel a Snapshot to delete, because the upgrade has begun before it
  * @param again when the result can change without an event
+ * @param remedies those that the message of the status names
  */
 public record UpgradeHold(
         Optional<UpgradeSnapshotStatus> status,
@@ -20,20 +23,25 @@ public record UpgradeHold(
         boolean needsUser,
         Optional<Snapshot> create,
         Optional<Snapshot> cancel,
-        Optional<Instant> again) {
+        Optional<Instant> again,
+        List<Remedy> remedies) {
     public static final UpgradeHold NONE = reporting(Optional.empty());
 
     /** A result without a step. */
     public static UpgradeHold reporting(Optional<UpgradeSnapshotStatus> status) {
-        return new UpgradeHold(status, false, false, Optional.empty(), Optional.empty(), Optional.empty());
+        return new UpgradeHold(status, false, false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     }
 
     public UpgradeHold with(UpgradeSnapshotStatus other) {
-        return new UpgradeHold(Optional.of(other), awaitsFirstNode, needsUser, create, cancel, again);
+        return new UpgradeHold(Optional.of(other), awaitsFirstNode, needsUser, create, cancel, again, remedies);
+    }
+
+    public UpgradeHold withRemedies(List<Remedy> named) {
+        return new UpgradeHold(status, awaitsFirstNode, needsUser, create, cancel, again, named);
     }
 
     public UpgradeHold untilFirstNode() {
-        return new UpgradeHold(status, true, needsUser, create, cancel, again);
+        return new UpgradeHold(status, true, needsUser, create, cancel, again, remedies);
     }
 
     /** Whether all StatefulSets keep their pod templates and get no more nodes, and none is created. */

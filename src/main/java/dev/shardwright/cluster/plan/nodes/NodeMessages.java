@@ -9,6 +9,7 @@ import dev.shardwright.api.AutoscalingStatus;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortText;
@@ -35,18 +36,18 @@ final class NodeMessages {
     private NodeMessages() {}
 
     /** What the node itself waits for, or why it fails. */
-    static String of(NodeView node, PlanContext s) {
-        String own = own(node, s);
+    static Message of(NodeView node, PlanContext s) {
+        Message own = own(node, s);
         Optional<NodePool> pool = autoscaled(node, s);
-        if (pool.isEmpty() || own.isEmpty()) {
+        if (pool.isEmpty() || own.cause().isEmpty()) {
             return own;
         }
-        String adapted = SizeAdvice.inPool(own, pool.get());
+        Message adapted = own.withCause(cause -> SizeAdvice.inPool(cause, pool.get()));
         if (!isNew(node, s)) {
             return adapted;
         }
         return SizeAdvice.toGoWithout(pool.get(), node.ordinal())
-                .map(advice -> Advice.join(adapted, advice))
+                .map(advice -> adapted.withCause(cause -> Advice.join(cause, advice)))
                 .orElse(adapted);
     }
 
@@ -68,39 +69,39 @@ final class NodeMessages {
                                 other.member().isEmpty() && (!other.hasBeenMember() || added.contains(other.name())));
     }
 
-    private static String own(NodeView node, PlanContext s) {
+    private static Message own(NodeView node, PlanContext s) {
         if (node.is(Create)) {
-            return refusal(node, s)
+            return Message.of(refusal(node, s)
                     .map(f -> Advice.after(WaitingCause.ofCreation(f.message())))
-                    .orElse("");
+                    .orElse(""));
         }
         if (node.is(Keep) && s.cluster().getSpec().hibernate() && node.pod().isEmpty()) {
-            return "stopped: spec.hibernate is true, and its volume is kept";
+            return Message.of("stopped: spec.hibernate is true, and its volume is kept");
         }
         Optional<Shutdowns.Entry> shutdown = node.unreadyBecauseOf();
         if (shutdown.isPresent()) {
-            return join(unready(shutdown.get(), s), node.condition().message());
+            return join(unready(shutdown.get(), s), node.condition().content());
         }
-        return reloadsSecureSettings(node, s) ? "reloads the changed secure settings" : ofPod(node, s);
+        return reloadsSecureSettings(node, s) ? Message.of("reloads the changed secure settings") : ofPod(node, s);
     }
 
     /** If a claim has no volume, the message of the scheduler is only a consequence. */
-    private static String ofPod(NodeView node, PlanContext s) {
-        String wait =
-                node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse("");
-        String own = node.condition().message();
-        if (node.condition().state() != State.Scheduling || wait.isEmpty()) {
+    private static Message ofPod(NodeView node, PlanContext s) {
+        Message wait =
+                node.pod().map(pod -> PodWait.describe(pod, s.seen(), s.now())).orElse(Message.of(""));
+        Message own = node.condition().content();
+        if (node.condition().state() != State.Scheduling || wait.cause().isEmpty()) {
             return join(own, wait);
         }
-        return own.contains("unbound immediate PersistentVolumeClaims") ? wait : join(wait, own);
+        return own.cause().contains("unbound immediate PersistentVolumeClaims") ? wait : join(wait, own);
     }
 
-    private static String unready(Shutdowns.Entry shutdown, PlanContext s) {
+    private static Message unready(Shutdowns.Entry shutdown, PlanContext s) {
         if (ShutdownRegistrations.isOurs(shutdown)) {
-            return "is not ready while its " + (shutdown.isRemoval() ? "removal" : "restart")
-                    + " is registered in Elasticsearch";
+            return Message.of("is not ready while its " + (shutdown.isRemoval() ? "removal" : "restart")
+                    + " is registered in Elasticsearch");
         }
-        return "is not ready because " + ShutdownRegistrations.describeForeign(shutdown, s.commands());
+        return ShutdownRegistrations.describeForeign(shutdown, s.remedies()).withCause("is not ready because "::concat);
     }
 
     private static boolean reloadsSecureSettings(NodeView node, PlanContext s) {
@@ -116,8 +117,9 @@ final class NodeMessages {
     }
 
     /** Why a node must change, and what it waits for. A changed spec is no fault and has a long text, so it comes last. */
-    static String blocked(String wait, NodeView node, PlanContext s) {
-        return node.is(Restart) && node.restartsForSpec() ? join(wait, reason(node, s)) : join(reason(node, s), wait);
+    static Message blocked(Message wait, NodeView node, PlanContext s) {
+        Message reason = Message.of(reason(node, s));
+        return node.is(Restart) && node.restartsForSpec() ? join(wait, reason) : join(reason, wait);
     }
 
     private static String reason(NodeView node, PlanContext s) {
@@ -126,7 +128,10 @@ final class NodeMessages {
             case Remove ->
                 autoscaled(node, s)
                         .map(pool -> "autoscaling keeps its pool at " + Plural.of(pool.replicas(), "node"))
-                        .orElseGet(() -> join("it is no longer in the spec", RemovedPools.advice(node, s)));
+                        .orElseGet(() -> join(
+                                        Message.of("it is no longer in the spec"),
+                                        Message.of(RemovedPools.advice(node, s)))
+                                .text());
             default -> "";
         };
     }
@@ -142,13 +147,15 @@ final class NodeMessages {
     }
 
     /** What the plan says about a node, with what the node itself says. Why it does not start comes first. */
-    static String withOwn(String planned, NodeView node, PlanContext s) {
+    static Message withOwn(Message planned, NodeView node, PlanContext s) {
         boolean isDown = node.fails() || node.condition().state() == State.Scheduling;
         return isDown ? join(of(node, s), planned) : join(planned, of(node, s));
     }
 
-    static String join(String first, String second) {
-        return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
+    static Message join(Message first, Message second) {
+        return Message.join(
+                "; ",
+                Stream.of(first, second).filter(part -> !part.cause().isEmpty()).toList());
     }
 
     private static Optional<Observation.CreationFailure> refusal(NodeView node, PlanContext s) {

@@ -2,6 +2,8 @@ package dev.shardwright.cluster.plan.nodes;
 
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.NodePlanStatusBuilder;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.problems.Silence;
@@ -16,23 +18,23 @@ import java.util.Optional;
  *
  * @param view the state of the node, and its intent
  * @param blockedBy the first rule that blocks the next step; empty if none does
- * @param message what the node waits for, or why it fails; empty if there is nothing to report
+ * @param content what the node waits for, or why it fails; empty if there is nothing to report
  * @param replacement how far the replacement of its volume is; empty if it keeps its volume
  * @param readyTime how far it is with update.minReadySeconds; empty if no other node can wait for that
  */
 public record NodePlan(
         NodeView view,
         Optional<NodeRule> blockedBy,
-        String message,
+        Message content,
         Optional<VolumeReplacement> replacement,
         Optional<ReadyTime> readyTime) {
     /** The plan for a node that keeps its volume. */
-    public NodePlan(NodeView view, Optional<NodeRule> blockedBy, String message) {
-        this(view, blockedBy, message, Optional.empty(), Optional.empty());
+    public NodePlan(NodeView view, Optional<NodeRule> blockedBy, Message content) {
+        this(view, blockedBy, content, Optional.empty(), Optional.empty());
     }
 
     NodePlan withTimeIn(Map<String, ReadyTime> times) {
-        return new NodePlan(view, blockedBy, message, replacement, Optional.ofNullable(times.get(node())));
+        return new NodePlan(view, blockedBy, content, replacement, Optional.ofNullable(times.get(node())));
     }
 
     /** With the replacement of its volume, if it is in the list. If its claim is deleted, the message of its restart stays. */
@@ -40,7 +42,7 @@ public record NodePlan(
         return replacements.stream()
                 .filter(r -> r.node().name().equals(node()) && !view.losesVolume())
                 .findFirst()
-                .map(r -> new NodePlan(view, blockedBy, r.message(), Optional.of(r), readyTime))
+                .map(r -> new NodePlan(view, blockedBy, r.content(), Optional.of(r), readyTime))
                 .orElse(this);
     }
 
@@ -56,6 +58,11 @@ public record NodePlan(
                 || replacement
                         .filter(r -> r.phase() != VolumeReplacement.Phase.DELAY)
                         .isPresent();
+    }
+
+    /** The whole text. A status needs the content. */
+    public String message() {
+        return content.text();
     }
 
     public String node() {
@@ -92,7 +99,7 @@ public record NodePlan(
                 .intent(intent())
                 .state(state().name())
                 .blockedBy(blockedBy.map(NodeRule::name).orElse(null))
-                .message(message.isEmpty() ? null : message)
+                .message(message().isEmpty() ? null : content.text(Conditions.LONGEST))
                 .drained(replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null)
                 .readyTime(readyTime.map(ReadyTime::toStatus).orElse(null))
                 .silence(view.silence().map(Silence::toStatus).orElse(null))

@@ -4,6 +4,7 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Keep;
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 import static dev.shardwright.api.NodePlanStatus.Intent.Restart;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.context.DataTiers;
 import dev.shardwright.cluster.plan.context.NodeView;
@@ -63,7 +64,7 @@ public final class NodePlanner {
                     && !off.contains(rule)
                     && (!node.idle() || rule.holdsIdleNodes())
                     && (!TakeoverRules.goesBack(node, context) || rule.holdsReturningNodes());
-            Optional<String> blocker = asked ? rule.blocker(node, context, chosen) : Optional.empty();
+            Optional<Message> blocker = asked ? rule.blocker(node, context, chosen) : Optional.empty();
             if (blocker.isPresent()) {
                 return remember(new NodePlan(
                         node,
@@ -72,7 +73,9 @@ public final class NodePlanner {
             }
         }
         return remember(new NodePlan(
-                node, Optional.empty(), NodeMessages.withOwn(NodeMessages.step(node, context), node, context)));
+                node,
+                Optional.empty(),
+                NodeMessages.withOwn(Message.of(NodeMessages.step(node, context)), node, context)));
     }
 
     private NodePlan remember(NodePlan plan) {

@@ -2,8 +2,9 @@ package dev.shardwright.cluster.plan.nodes;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.NodeCondition.State;
@@ -60,19 +61,21 @@ public final class SuspensionRule {
                 .filter(candidate -> SuspendedPod.requested(cluster, candidate).isPresent())
                 .findFirst();
         if (set.isEmpty()) {
-            return report("the annotation " + Labels.SUSPEND + " has \"" + ShortText.of(node, LONGEST_NAME)
-                    + "\", which is no node of this cluster. Set it to the name of one pod");
+            return report(Message.of("the annotation " + Labels.SUSPEND + " has \"" + ShortText.of(node, LONGEST_NAME)
+                    + "\", which is no node of this cluster. Set it to the name of one pod"));
         }
         Optional<Pod> pod = seen.pod(node).filter(p -> NodeCondition.of(p).state() != State.Leaving);
         if (pod.filter(SuspendedPod::is).isPresent()) {
             return report(describe(pod.get()));
         }
-        Optional<String> obstacle = obstacle(bootstrap).or(() -> pod.flatMap(p -> risk(p, set.get())));
+        Optional<Message> obstacle = obstacle(bootstrap).map(Message::of).or(() -> pod.flatMap(p -> risk(p, set.get()))
+                .map(risk -> toAccept(risk, set.get())));
         if (obstacle.isPresent()) {
-            return report(node + " is not suspended, because " + obstacle.get());
+            return report(obstacle.get().withCause(why -> node + " is not suspended, because " + why));
         }
         return new Decision(
-                problem(node + " is being suspended, and waits for its new pod" + creationFailure(set.get())),
+                problem(Message.of(
+                        node + " is being suspended, and waits for its new pod" + creationFailure(set.get()))),
                 isPrepared(set.get()) ? pod : Optional.empty());
     }
 
@@ -98,31 +101,40 @@ public final class SuspensionRule {
 
     /** The risk of stopping this pod, which only the user can accept; empty if there is none. */
     private Optional<String> risk(Pod pod, StatefulSet set) {
-        String accept = isPrepared(set) ? ". Run " + kubectl("delete pod " + node) + " to accept this" : "";
+
         if (!Observation.revisionOf(pod).equals(Observation.revisionOf(set))) {
             return Optional.of("its new pod would get the change of the spec that is under way, with version "
-                    + Observation.versionOf(set.getSpec().getTemplate().getMetadata()) + accept);
+                    + Observation.versionOf(set.getSpec().getTemplate().getMetadata()));
         }
         // With one or two master nodes, no wait can keep the majority.
         return masters() > 2 && runs(pod) && isNeededForMajority(pod)
-                ? Optional.of("no majority of the master nodes would be ready, and the whole cluster would stop serving"
-                        + accept)
+                ? Optional.of(
+                        "no majority of the master nodes would be ready, and the whole cluster would stop serving")
                 : Optional.empty();
     }
 
-    private String describe(Pod pod) {
+    private Message toAccept(String risk, StatefulSet set) {
+        return isPrepared(set)
+                ? Message.of(
+                        risk, Remedies.kubectl(cluster, "To accept this, and stop the node", "delete", "pod", node))
+                : Message.of(risk);
+    }
+
+    private Message describe(Pod pod) {
         boolean isReachable = NodeCondition.initContainers(pod, Set.of(SuspendedPod.NAME))
                 .anyMatch(
                         status -> status.getState() != null && status.getState().getRunning() != null);
         if (!isReachable) {
             return NodeMessages.join(
-                    node + " is being suspended, and its new pod is starting",
-                    NodeCondition.of(pod).message());
+                    Message.of(node + " is being suspended, and its new pod is starting"),
+                    NodeCondition.of(pod).content());
         }
-        return node + " is suspended. Shards without a copy on another node are unavailable"
-                + (isNeededForMajority(pod) ? ", and no majority of the master nodes is ready" : "")
-                + ". To reach its volume: " + kubectl("exec -it " + node + " -c " + SuspendedPod.NAME)
-                + " -- bash (see docs/repair-a-shard.md)";
+        return Message.of(
+                node + " is suspended. Shards without a copy on another node are unavailable"
+                        + (isNeededForMajority(pod) ? ", and no majority of the master nodes is ready" : ""),
+                "See docs/repair-a-shard.md",
+                Remedies.kubectl(
+                        cluster, "To reach its volume", "exec", "-it", node, "-c", SuspendedPod.NAME, "--", "bash"));
     }
 
     private boolean isNeededForMajority(Pod pod) {
@@ -158,19 +170,19 @@ public final class SuspensionRule {
                 .orElse("");
     }
 
-    private Decision report(String state) {
+    private Decision report(Message state) {
         return new Decision(problem(state), Optional.empty());
     }
 
-    private Problem problem(String state) {
+    private Problem problem(Message state) {
         return new Problem(
                 ConditionReason.NodeSuspended,
-                state + ". Run "
-                        + kubectl("annotate esc " + cluster.getMetadata().getName() + " " + Labels.SUSPEND + "-")
-                        + " to end the suspension");
-    }
-
-    private String kubectl(String arguments) {
-        return ClusterCommands.kubectl(cluster, arguments);
+                state.withRemedy(Remedies.kubectl(
+                        cluster,
+                        "To end the suspension",
+                        "annotate",
+                        "esc",
+                        cluster.getMetadata().getName(),
+                        Labels.SUSPEND + "-")));
     }
 }

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.plan.outlook;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.Planner;
@@ -126,9 +127,9 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
             if (!rule.appliesTo(node.intent()) || off.contains(rule) || (node.idle() && !rule.holdsIdleNodes())) {
                 continue;
             }
-            Optional<String> why = lastingBlocker(rule, node, s, none);
+            Optional<Message> why = lastingBlocker(rule, node, s, none);
             if (why.isPresent()) {
-                return Optional.of(new Obstacle(node.name(), rule, why.get()));
+                return Optional.of(new Obstacle(node.name(), rule, why.get().text()));
             }
         }
         return Optional.empty();
@@ -138,7 +139,7 @@ public record Outlook(List<Obstacle> obstacles, Map<String, Drain> drains, List<
      * Why the rule blocks the node, if that would last; else empty. The rules that are left out make a node wait for
      * its turn, or for a step of the operator, or they concern the whole cluster.
      */
-    private static Optional<String> lastingBlocker(NodeRule rule, NodeView node, PlanContext s, PlannedChanges none) {
+    private static Optional<Message> lastingBlocker(NodeRule rule, NodeView node, PlanContext s, PlannedChanges none) {
         // The rule does not stop a drain that has begun, but the drain does not end either.
         if (rule == NodeRule.NoRoomForShards
                 && s.isDraining(node)

@@ -2,7 +2,9 @@ package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.NodeView;
@@ -19,33 +21,34 @@ import java.util.Optional;
 public final class DeletedVolumes {
     private DeletedVolumes() {}
 
-    static Optional<String> dataWouldBeLost(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> dataWouldBeLost(NodeView node, PlanContext s, PlannedChanges chosen) {
         if (!node.losesVolume()) {
             return Optional.empty();
         }
         if (s.facts().isEmpty()) {
-            return Optional.of("it is not known whether other nodes have its data");
+            return Optional.of(Message.of("it is not known whether other nodes have its data"));
         }
         return shards(node, s, chosen)
-                .or(() -> clusterState(node, s, chosen))
-                .map(why -> why + ". If you do not need this data, delete the pod");
+                .or(() -> clusterState(node, s, chosen).map(Message::of))
+                .map(why -> why.withAdvice("If you do not need this data, delete the pod"));
     }
 
-    private static Optional<String> shards(NodeView node, PlanContext s, PlannedChanges chosen) {
+    private static Optional<Message> shards(NodeView node, PlanContext s, PlannedChanges chosen) {
         if (!node.holdsShards()) {
             return Optional.empty();
         }
         List<ShardCopy> only = RestartRules.onlyCopies(node, s, chosen);
         if (!only.isEmpty()) {
-            return Optional.of("it has the only started copy of " + RemovalRules.describe(only)
-                    + ": add a replica (index.number_of_replicas), and a data node if there is no other");
+            return Optional.of(Message.of("it has the only started copy of " + RemovalRules.describe(only)
+                    + ": add a replica (index.number_of_replicas), and a data node if there is no other"));
         }
         List<ShardCopy> missing = s.shards().lostPrimaries();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no node has started " + RemovalRules.describe(missing)
-                        + ", and the last copy may be on this volume: see "
-                        + s.commands().explainAllocation());
+                : Optional.of(Message.of(
+                        "no node has started " + RemovalRules.describe(missing)
+                                + ", and the last copy may be on this volume",
+                        AllocationExplanation.command(s.remedies())));
     }
 
     private static Optional<String> clusterState(NodeView node, PlanContext s, PlannedChanges chosen) {

@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.cluster.plan.context.DataTiers;
@@ -33,25 +34,25 @@ public final class DrainRules {
 
     private DrainRules() {}
 
-    public static Optional<String> noRoomForShards(NodeView node, PlanContext s, PlannedChanges chosen) {
+    public static Optional<Message> noRoomForShards(NodeView node, PlanContext s, PlannedChanges chosen) {
         boolean nothingToMove = !node.holdsShards() || node.member().isEmpty();
         return nothingToMove || s.isDraining(node) ? Optional.empty() : obstacle(node, s, chosen);
     }
 
     /** What prevents shards from moving off a node, if it can be known before the drain. */
-    public static Optional<String> obstacle(NodeView node, PlanContext s, PlannedChanges chosen) {
+    public static Optional<Message> obstacle(NodeView node, PlanContext s, PlannedChanges chosen) {
         ClusterSettings settings = s.details().settings();
         String enabled = settings.value("enable").orElse("unknown");
         if (!enabled.equalsIgnoreCase("all")) {
-            return Optional.of(
-                    "shards cannot move while cluster.routing.allocation.enable is " + enabled + ": set it to all");
+            return Optional.of(Message.of(
+                    "shards cannot move while cluster.routing.allocation.enable is " + enabled + ": set it to all"));
         }
         TierRemoval tier = s.tierRemoval();
         Predicate<NodeView> withNode = n -> n.equals(node) || (n.is(Remove) && chosen.isDraining(n));
         if (!tier.includes(node)) {
-            return obstacle(withNode, s, chosen);
+            return obstacle(withNode, s, chosen).map(Message::of);
         }
-        return tier.obstacle(node).or(() -> obstacleOfTier(withNode, s, chosen));
+        return tier.obstacle(node).or(() -> obstacleOfTier(withNode, s, chosen).map(Message::of));
     }
 
     /** The last nodes of a tier are drained together. If new nodes wait for a removal, they may also go one by one. */

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.PollFailure;
 import dev.shardwright.cluster.plan.context.NodeView;
@@ -20,10 +21,11 @@ final class GeneralRules {
     }
 
     /** The status has this message for each node, so it does not contain the obstacles of an upgrade, which can be many. */
-    static Optional<String> stalled(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> stalled(NodeView node, PlanContext s, PlannedChanges chosen) {
         return s.problems().stream().findFirst().map(problem -> switch (problem.reason()) {
-            case UpgradeBlocked, CheckingUpgrade -> "waits until the upgrade can start, see the condition Stalled";
-            default -> problem.message();
+            case UpgradeBlocked, CheckingUpgrade ->
+                Message.of("waits until the upgrade can start, see the condition Stalled");
+            default -> problem.content();
         });
     }
 
@@ -77,7 +79,7 @@ final class GeneralRules {
                 .orElse("");
     }
 
-    static Optional<String> nodeJoining(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> nodeJoining(NodeView node, PlanContext s, PlannedChanges chosen) {
         boolean isJoining =
                 switch (node.condition().state()) {
                     case Starting, Joining, Unready, Member ->
@@ -89,6 +91,6 @@ final class GeneralRules {
         }
         return Optional.of(node.silence()
                 .map(silence -> SilentNodeRule.describe(silence, node, s))
-                .orElse("is starting: waits until it has joined the cluster, for at most two minutes"));
+                .orElse(Message.of("is starting: waits until it has joined the cluster, for at most two minutes")));
     }
 }

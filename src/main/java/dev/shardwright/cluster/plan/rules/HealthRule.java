@@ -2,12 +2,14 @@ package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
+import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.Awareness;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy.State;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
@@ -26,17 +28,20 @@ import java.util.function.Function;
  * restarts add is allowed too. The cluster must also be able to become healthy again: see {@link ReplicaReturnRule}.
  */
 final class HealthRule {
-    private static final Function<PlanContext, Optional<String>> PRIMARIES = HealthRule::missingPrimaries;
-    private static final Function<PlanContext, Optional<String>> REPLICAS = HealthRule::missingReplicas;
+    private static final Function<PlanContext, Optional<Message>> PRIMARIES = HealthRule::missingPrimaries;
+    private static final Function<PlanContext, Optional<Message>> REPLICAS = HealthRule::missingReplicas;
 
     private HealthRule() {}
 
-    static Optional<String> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> clusterNotHealthy(NodeView node, PlanContext s, PlannedChanges chosen) {
         if (DamageRule.isRepairedByRestart(node, s) || isRedStandby(s)) {
-            return ReplicaReturnRule.obstacle(node, s.nodes(), s.details()).or(() -> recovering(s));
+            return ReplicaReturnRule.obstacle(node, s.nodes(), s.details())
+                    .map(Message::of)
+                    .or(() -> recovering(s));
         }
         return s.once(PRIMARIES)
-                .or(() -> ReplicaReturnRule.obstacle(node, s.nodes(), s.details()))
+                .or(() ->
+                        ReplicaReturnRule.obstacle(node, s.nodes(), s.details()).map(Message::of))
                 .or(() -> s.once(REPLICAS));
     }
 
@@ -52,29 +57,32 @@ final class HealthRule {
                 && !s.shards().lostPrimaries().isEmpty();
     }
 
-    private static Optional<String> missingPrimaries(PlanContext s) {
+    private static Optional<Message> missingPrimaries(PlanContext s) {
         List<ShardCopy> lost = s.shards().lostPrimaries().stream()
                 .filter(copy -> !getsItsTierByRestart(copy, s))
                 .toList();
         if (!lost.isEmpty()) {
-            return Optional.of("the cluster is red: no started primary shard of " + RemovalRules.describe(lost)
-                    + cause(lost, s) + harm(s) + ". To restart nodes anyway, set update.ignoreRules:"
-                    + " [ClusterNotHealthy]; these shards may then be unavailable for longer");
+            return Optional.of(
+                    cause(lost, s)
+                            .withCause(cause -> "the cluster is red: no started primary shard of "
+                                    + RemovalRules.describe(lost) + cause + harm(s))
+                            .withAdvice(
+                                    "To restart nodes anyway, set update.ignoreRules: [ClusterNotHealthy]; these shards may then be unavailable for longer"));
         }
         return Optional.empty();
     }
 
-    private static Optional<String> recovering(PlanContext s) {
+    private static Optional<Message> recovering(PlanContext s) {
         List<ShardCopy> copies = s.shards().notStarted().stream()
                 .filter(c -> c.state() == State.INITIALIZING)
                 .toList();
         return copies.isEmpty()
                 ? Optional.empty()
-                : Optional.of("waits for " + RemovalRules.describe(copies) + " to recover");
+                : Optional.of(Message.of("waits for " + RemovalRules.describe(copies) + " to recover"));
     }
 
-    static Optional<String> missingReplicas(PlanContext s) {
-        Optional<String> recovering = recovering(s);
+    static Optional<Message> missingReplicas(PlanContext s) {
+        Optional<Message> recovering = recovering(s);
         if (recovering.isPresent()) {
             return recovering;
         }
@@ -82,8 +90,9 @@ final class HealthRule {
                 .filter(c -> c.state() == State.UNASSIGNED && someNodeCouldTake(c, s) && awarenessAllowsAnother(c, s))
                 .toList();
         if (!waiting.isEmpty()) {
-            return Optional.of("the cluster is yellow: waits for a replica of " + RemovalRules.describe(waiting)
-                    + " to be assigned" + wayOut(s));
+            return Optional.of(wayOut(s)
+                    .withCause(cause -> "the cluster is yellow: waits for a replica of "
+                            + RemovalRules.describe(waiting) + " to be assigned" + cause));
         }
         // Health and shards were read one after the other, so both must say that no primary is missing.
         boolean red = s.facts()
@@ -91,7 +100,7 @@ final class HealthRule {
                 .filter(h -> h.status() == ClusterHealth.Status.RED)
                 .isPresent();
         return red && s.shards().lostPrimaries().isEmpty()
-                ? Optional.of("the cluster was red a moment ago")
+                ? Optional.of(Message.of("the cluster was red a moment ago"))
                 : Optional.empty();
     }
 
@@ -108,12 +117,12 @@ final class HealthRule {
         return index == null || primary.state() != State.UNASSIGNED ? List.of() : DataTiers.missingFor(index, s);
     }
 
-    private static String cause(List<ShardCopy> lost, PlanContext s) {
+    private static Message cause(List<ShardCopy> lost, PlanContext s) {
         return lost.stream()
                 .filter(copy -> !missingTiers(copy, s).isEmpty())
                 .findFirst()
-                .map(copy -> ": no node has the role " + String.join(" or ", missingTiers(copy, s)) + ", which "
-                        + copy.index() + " needs. Add it to the roles of a pool")
+                .map(copy -> Message.of(": no node has the role " + String.join(" or ", missingTiers(copy, s))
+                        + ", which " + copy.index() + " needs. Add it to the roles of a pool"))
                 .orElseGet(() -> explanation(s));
     }
 
@@ -121,12 +130,14 @@ final class HealthRule {
      * The advice for replicas that stay unassigned. There is none while a data node is away: its replicas are then
      * missing as expected, and another restart could stop their last copy.
      */
-    private static String wayOut(PlanContext s) {
+    private static Message wayOut(PlanContext s) {
         boolean isAway = s.nodes().stream().anyMatch(node -> node.holdsShards() && !node.isUp());
         return isAway
-                ? ""
-                : explanation(s) + harm(s)
-                        + ". If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]";
+                ? Message.of("")
+                : explanation(s)
+                        .withCause(cause -> cause + harm(s))
+                        .withAdvice(
+                                "If only the restart can correct this, set update.ignoreRules: [ClusterNotHealthy]");
     }
 
     private static String harm(PlanContext s) {
@@ -135,11 +146,11 @@ final class HealthRule {
                 .orElse("");
     }
 
-    private static String explanation(PlanContext s) {
+    private static Message explanation(PlanContext s) {
         return s.facts()
                 .flatMap(Known::explanation)
-                .map(explanation -> ": " + explanation.text(s.commands()))
-                .orElse(": see " + s.commands().explainAllocation());
+                .map(explanation -> explanation.message(s.remedies()).withCause(": "::concat))
+                .orElse(Message.of("", AllocationExplanation.command(s.remedies())));
     }
 
     /**

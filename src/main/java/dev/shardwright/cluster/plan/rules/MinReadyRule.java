@@ -5,6 +5,7 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.NodeCondition;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
  * for that time. A trial has no data and no load, so only this stops a change that fails after some minutes.
  */
 public final class MinReadyRule {
-    private static final Function<PlanContext, Optional<String>> WAIT = MinReadyRule::waitForChangedNodes;
+    private static final Function<PlanContext, Optional<Message>> WAIT =
+            s -> waitForChangedNodes(s).map(Message::of);
 
     private MinReadyRule() {}
 
@@ -40,7 +42,7 @@ public final class MinReadyRule {
      * Why the node waits for update.minReadySeconds; empty if it does not. A node whose restart is registered does not
      * wait: it has passed this rule, together with the others that may stop at the same time.
      */
-    static Optional<String> minReadyNotReached(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> minReadyNotReached(NodeView node, PlanContext s, PlannedChanges chosen) {
         boolean waits = !required(s).isZero() && getsChange(node, s) && !node.isRegistered() && !isRepair(node, s);
         return waits ? s.once(WAIT) : Optional.empty();
     }

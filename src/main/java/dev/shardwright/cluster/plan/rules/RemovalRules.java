@@ -2,8 +2,10 @@ package dev.shardwright.cluster.plan.rules;
 
 import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 
+import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.NodeCondition.State;
 import dev.shardwright.cluster.plan.context.NodeView;
@@ -87,26 +89,26 @@ public final class RemovalRules {
         return !(n.is(Remove) && (s.isDraining(n) || s.isExcluded(n) || chosen.isDraining(n))) && chosen.stays(n);
     }
 
-    public static Optional<String> drainInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
+    public static Optional<Message> drainInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
         List<ShardCopy> shards = s.shards().on(node.name());
         if (!shards.isEmpty()) {
             String left = shards.size() + " left (" + describe(shards) + ")";
             String moving = "its shards are being moved to other nodes: " + left;
             return Optional.of(
                     s.isDraining(node)
-                            ? moving + delay(node, shards, s, chosen)
-                            : PendingStep.describe(s, NOT_DRAINED, "is about to be drained: " + left));
+                            ? delay(node, shards, s, chosen).withCause(moving::concat)
+                            : Message.of(PendingStep.describe(s, NOT_DRAINED, "is about to be drained: " + left)));
         }
         if (node.member().isEmpty()) {
             return SilentNodeRule.mayStillHaveShards(node, s);
         }
         return !node.holdsShards() || s.isDraining(node)
                 ? Optional.empty()
-                : Optional.of(PendingStep.describe(s, NOT_DRAINED, "is about to be drained"));
+                : Optional.of(Message.of(PendingStep.describe(s, NOT_DRAINED, "is about to be drained")));
     }
 
     /** Why none of the shards of a drained node moves, or why they move slowly. */
-    private static String delay(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
+    private static Message delay(NodeView node, List<ShardCopy> shards, PlanContext s, PlannedChanges chosen) {
         boolean moves = shards.stream().anyMatch(ShardCopy::isMoving);
         if (moves) {
             RecoveryRate rate = s.details().settings().recoveryRate();
@@ -114,12 +116,13 @@ public final class RemovalRules {
                             .mapToLong(copy -> copy.bytes().orElse(0L))
                             .sum())
                     .toMinutes();
-            return minutes == 0 ? "" : "; copying them takes " + minutes + " min or more, because " + rate.describe();
+            return Message.of(
+                    minutes == 0 ? "" : "; copying them takes " + minutes + " min or more, because " + rate.describe());
         }
-        return "; none of them is moving"
-                + DrainRules.obstacle(node, s, chosen)
-                        .map(why -> ": " + why)
-                        .orElse(" at the moment: see " + s.commands().explainAllocation());
+        return DrainRules.obstacle(node, s, chosen)
+                .map(why -> why.withCause("; none of them is moving: "::concat))
+                .orElse(Message.of(
+                        "; none of them is moving at the moment", AllocationExplanation.command(s.remedies())));
     }
 
     static Optional<String> higherOrdinalNotDraining(NodeView node, PlanContext s, PlannedChanges chosen) {

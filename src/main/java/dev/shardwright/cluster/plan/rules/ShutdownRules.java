@@ -5,6 +5,7 @@ import static dev.shardwright.api.NodePlanStatus.Intent.Remove;
 import dev.shardwright.base.elasticsearch.answer.ServerState;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
@@ -20,7 +21,7 @@ final class ShutdownRules {
 
     private ShutdownRules() {}
 
-    static Optional<String> restartNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> restartNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
         if (!canBeRegistered(node, s)
                 || node.shutdown().filter(ShutdownRegistrations::isOurRestart).isPresent()) {
             return Optional.empty();
@@ -33,33 +34,37 @@ final class ShutdownRules {
         }
         if (node.isRegisteredByOthers()) {
             // A node has only one registration. If it keeps the pod unready, the message of the node has the details.
-            return Optional.of("its restart cannot be registered"
-                    + (node.isKeptUnreadyByOthers()
-                            ? ""
-                            : ", because "
-                                    + ShutdownRegistrations.describeForeign(
-                                            node.shutdown().orElseThrow(), s.commands())));
+            return Optional.of(
+                    node.isKeptUnreadyByOthers()
+                            ? Message.of("its restart cannot be registered")
+                            : ShutdownRegistrations.describeForeign(
+                                            node.shutdown().orElseThrow(), s.remedies())
+                                    .withCause("its restart cannot be registered, because "::concat));
         }
         return Optional.of(notRegistered("restart", s));
     }
 
     /** The registration of another client has the same effect on a node without shards. */
-    static Optional<String> removalNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> removalNotRegistered(NodeView node, PlanContext s, PlannedChanges chosen) {
         boolean registered = node.isRegisteredByOthers()
                 || node.shutdown().filter(ShutdownRegistrations::isOurRemoval).isPresent();
         return registered || !canBeRegistered(node, s) ? Optional.empty() : Optional.of(notRegistered("removal", s));
     }
 
-    static Optional<String> shutdownInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> shutdownInProgress(NodeView node, PlanContext s, PlannedChanges chosen) {
         Optional<Shutdowns.Entry> unfinished = node.shutdown().filter(entry -> !entry.complete());
         if (unfinished.isPresent() && !node.idle() && canBeRegistered(node, s)) {
-            return Optional.of("waits for Elasticsearch to report its shutdown as complete (registered at "
-                    + unfinished.get().since().truncatedTo(ChronoUnit.SECONDS)
-                    + "): machine learning needs up to ten minutes to move its jobs, and newer versions also wait for"
-                    + " snapshots. See " + s.commands().es("GET", "/_nodes/shutdown")
-                    + ". To stop the node anyway, set update.ignoreRules: [ShutdownInProgress]");
+            return Optional.of(Message.of(
+                    "waits for Elasticsearch to report its shutdown as complete (registered at "
+                            + unfinished.get().since().truncatedTo(ChronoUnit.SECONDS)
+                            + "): machine learning needs up to ten minutes to move its jobs, and newer versions also wait for"
+                            + " snapshots",
+                    "To stop the node anyway, set update.ignoreRules: [ShutdownInProgress]",
+                    s.remedies().plugin("To see what it waits for", "es", "GET", "/_nodes/shutdown")));
         }
-        return node.is(Remove) ? RemovalRules.higherOrdinalStillRuns(node, s, chosen) : Optional.empty();
+        return node.is(Remove)
+                ? RemovalRules.higherOrdinalStillRuns(node, s, chosen).map(Message::of)
+                : Optional.empty();
     }
 
     /** Only a node that is in the cluster has an ID, which the registration needs. For one that stops, it is too late. */
@@ -69,19 +74,20 @@ final class ShutdownRules {
                 && !(s.details().shutdowns() instanceof Shutdowns.Unsupported);
     }
 
-    private static String notRegistered(String what, PlanContext s) {
+    private static Message notRegistered(String what, PlanContext s) {
         if (s.details().shutdowns() instanceof Shutdowns.Refused) {
-            return "its " + what + " cannot be registered, because " + ServerState.HeapFull.describe();
+            return Message.of("its " + what + " cannot be registered, because " + ServerState.HeapFull.describe());
         }
         if (s.details().shutdowns() instanceof Shutdowns.Blocked) {
             List<String> settings = s.facts().orElseThrow().writeBlocks().settings();
-            return "its " + what + " cannot be registered while "
-                    + (settings.isEmpty()
-                            ? "the cluster is read-only"
-                            : String.join(" and ", settings) + " is true. To remove the block: "
-                                    + DynamicSettings.removal(settings, s.commands()));
+            String cause = "its " + what + " cannot be registered while ";
+            return settings.isEmpty()
+                    ? Message.of(cause + "the cluster is read-only")
+                    : Message.of(
+                            cause + String.join(" and ", settings) + " is true",
+                            DynamicSettings.removal("To remove the block", settings, s.remedies()));
         }
-        return PendingStep.describe(
-                s, "its " + what + " is not registered", "its " + what + " is being registered with Elasticsearch");
+        return Message.of(PendingStep.describe(
+                s, "its " + what + " is not registered", "its " + what + " is being registered with Elasticsearch"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.PodWait;
@@ -20,7 +21,7 @@ final class SilentNodeRule {
 
     private SilentNodeRule() {}
 
-    static Optional<String> nodeSilent(NodeView node, PlanContext s, PlannedChanges chosen) {
+    static Optional<Message> nodeSilent(NodeView node, PlanContext s, PlannedChanges chosen) {
         // While the master lists the node, its shards are known, and the other rules decide.
         if (node.silence().isEmpty() || node.member().isPresent()) {
             return Optional.empty();
@@ -30,13 +31,14 @@ final class SilentNodeRule {
                     .filter(other -> !other.equals(node))
                     .filter(other -> chosen.isRestarting(other) || isBeingReplaced(other, node, s))
                     .findFirst()
-                    .map(other -> "waits for " + other.name() + " to start: silent nodes are replaced one at a time");
+                    .map(other -> Message.of(
+                            "waits for " + other.name() + " to start: silent nodes are replaced one at a time"));
         }
         return node.silence().map(silence -> describe(silence, node, s));
     }
 
     /** Elasticsearch lists no shard on a node that has left, so it would pass for drained. */
-    static Optional<String> mayStillHaveShards(NodeView node, PlanContext s) {
+    static Optional<Message> mayStillHaveShards(NodeView node, PlanContext s) {
         if (!node.holdsShards() || node.silence().isEmpty()) {
             return Optional.empty();
         }
@@ -46,14 +48,15 @@ final class SilentNodeRule {
         return isGivenUp ? Optional.empty() : node.silence().map(silence -> describe(silence, node, s));
     }
 
-    static String describe(Silence silence, NodeView node, PlanContext s) {
+    static Message describe(Silence silence, NodeView node, PlanContext s) {
         String since = "has been silent since " + Timestamps.text(silence.since());
         String step = node.is(Intent.Remove) ? "removed" : "replaced";
         if (silence.isRequested()) {
-            return since + ", and is " + step + " as requested if that lasts";
+            return Message.of(since + ", and is " + step + " as requested if that lasts");
         }
-        return since + ", and may only be slow: waits until it is back. To have it " + step
-                + " now, request a restart of the cluster: " + s.commands().plugin("restart");
+        return Message.of(
+                since + ", and may only be slow: waits until it is back",
+                s.remedies().plugin("To have it " + step + " now, request a restart of the cluster", "restart"));
     }
 
     /**

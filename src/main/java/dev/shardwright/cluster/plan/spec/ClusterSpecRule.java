@@ -174,8 +174,7 @@ public enum ClusterSpecRule {
         String ofImage = ImageRule.falseVersions(seen).isEmpty()
                 ? ""
                 : ". Nodes got their version from spec.image: keep version and image the same";
-        String wayBack =
-                running.stream().anyMatch(v -> v.compareTo(wanted.get()) > 0) ? LastUpgrade.wayBack(cluster) : "";
+        boolean goesBack = running.stream().anyMatch(v -> v.compareTo(wanted.get()) > 0);
         // Nodes cannot go back, so the order of releases never stops an upgrade that has begun.
         boolean begun = Stream.concat(
                         running.stream(), seen.versions().stream().flatMap(v -> ElasticVersion.parse(v).stream()))
@@ -184,7 +183,11 @@ public enum ClusterSpecRule {
                 .map(v -> begun ? VersionPath.incompatibility(v, wanted.get()) : VersionPath.refusal(v, wanted.get()))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(message -> List.of(invalid("spec.version: " + message + ofImage + wayBack)))
+                .map(why -> "spec.version: " + why + ofImage)
+                .map(refusal -> List.of(
+                        goesBack
+                                ? new Problem(ConditionReason.InvalidSpec, LastUpgrade.withWayBack(refusal, cluster))
+                                : invalid(refusal)))
                 .orElse(List.of());
     }
 

@@ -7,9 +7,12 @@ import dev.shardwright.api.UpgradeSnapshotStatus.State;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.integrity.UpgradeSnapshotRule;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.UpgradeHold;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -40,21 +43,29 @@ final class LastUpgrade {
         // It could get data of a new version, under a name that promises the earlier one.
         Optional<Snapshot> tooLate =
                 s.bootstrap().uuid().stream().flatMap(snapshots::notStartedOf).findFirst();
-        return new UpgradeHold(last, false, false, Optional.empty(), tooLate, Optional.empty());
+        return new UpgradeHold(last, false, false, Optional.empty(), tooLate, Optional.empty(), List.of());
     }
 
-    /** The last sentences of the message that refuses a downgrade: how to go back with a snapshot. */
-    static String wayBack(ElasticCluster cluster) {
-        return stored(cluster)
-                        .filter(status -> status.state() == State.Taken)
-                        .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository "
-                                + status.repository()
-                                + " has the data of " + status.from() + " from " + status.startedAt()
-                                + (status.schedule() == null ? "" : ", as far as your schedule saves it")
-                                + (status.message() == null ? "" : ". It may not be usable: " + status.message()))
-                        .orElse("")
-                + ". See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version"
-                + " and, for the Snapshots of all upgrades, kubectl get essnap -l " + Labels.BEFORE_UPGRADE_OF;
+    /** The message that refuses a downgrade, with how to go back with a snapshot. */
+    static Message withWayBack(String refusal, ElasticCluster cluster) {
+        String snapshot = stored(cluster)
+                .filter(status -> status.state() == State.Taken)
+                .map(status -> ". Snapshot " + status.snapshot() + " in SnapshotRepository "
+                        + status.repository()
+                        + " has the data of " + status.from() + " from " + status.startedAt()
+                        + (status.schedule() == null ? "" : ", as far as your schedule saves it")
+                        + (status.message() == null ? "" : ". It may not be usable: " + status.message()))
+                .orElse("");
+        return Message.of(
+                refusal + snapshot,
+                "See docs/upgrade-elasticsearch.md#go-back-to-the-earlier-version",
+                Remedies.kubectl(
+                        cluster,
+                        "To list the Snapshots of all upgrades",
+                        "get",
+                        "essnap",
+                        "-l",
+                        Labels.BEFORE_UPGRADE_OF));
     }
 
     private static UpgradeSnapshotStatus ended(UpgradeSnapshotStatus pending, Optional<UpgradeSnapshotStatus> newest) {

@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.toList;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
@@ -18,7 +19,7 @@ import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.upgrade.Deprecations;
 import dev.shardwright.base.elasticsearch.upgrade.Deprecations.Issue;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.SizeAdvice;
@@ -45,16 +46,17 @@ final class UpgradeCheck {
     private static final int LISTED = 20;
 
     private final ElasticClusterSpec spec;
-    private final ClusterCommands commands;
+    private final Remedies commands;
     private final ElasticVersion running;
     private final ElasticVersion wanted;
     private final UpgradeFacts facts;
     private final List<String> obstacles = new ArrayList<>();
+    private final List<Remedy> remedies = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     private UpgradeCheck(ElasticCluster cluster, ElasticVersion running, ElasticVersion wanted, UpgradeFacts facts) {
         this.spec = cluster.getSpec();
-        this.commands = ClusterCommands.of(cluster);
+        this.commands = Remedies.of(cluster);
         this.running = running;
         this.wanted = wanted;
         this.facts = facts;
@@ -65,14 +67,15 @@ final class UpgradeCheck {
      *
      * @param obstacles what prevents the upgrade; empty if nothing does
      * @param notes what a user should know, and does not prevent it
+     * @param remedies the commands that remove obstacles
      */
-    record Findings(List<String> obstacles, List<String> notes) {}
+    record Findings(List<String> obstacles, List<String> notes, List<Remedy> remedies) {}
 
     /** Checks the spec and the facts. In the spec, the version may still be the running one. */
     static Findings of(ElasticCluster cluster, ElasticVersion running, ElasticVersion wanted, UpgradeFacts facts) {
         Optional<String> refusal = VersionPath.refusal(running, wanted);
         if (refusal.isPresent()) {
-            return new Findings(List.of(refusal.get()), List.of());
+            return new Findings(List.of(refusal.get()), List.of(), List.of());
         }
         UpgradeCheck check = new UpgradeCheck(cluster, running, wanted, facts);
         if (wanted.major() > running.major()) {
@@ -84,15 +87,17 @@ final class UpgradeCheck {
         }
         check.builtForRunningVersion();
         check.disks();
-        return new Findings(List.copyOf(check.obstacles), List.copyOf(check.notes));
+        return new Findings(List.copyOf(check.obstacles), List.copyOf(check.notes), List.copyOf(check.remedies));
     }
 
     private void indices() {
         String version = "Elasticsearch " + wanted.major();
         List<String> features = old(UpgradeFacts.Index::system);
         if (!features.isEmpty()) {
-            obstacles.add(version + " does not open these indices of Elasticsearch's own features: " + listed(features)
-                    + ". Migrate them: " + commands.es("POST", "/_migration/system_features"));
+            obstacles.add(
+                    version + " does not open these indices of Elasticsearch's own features: " + listed(features));
+            remedies.add(commands.plugin(
+                    "To migrate the indices of the features", "es", "POST", "/_migration/system_features"));
         }
         List<String> tooOld = old(i -> !i.system() && support(i) == IndexSupport.None);
         if (!tooOld.isEmpty()) {
@@ -172,8 +177,9 @@ final class UpgradeCheck {
                 .toList();
         if (!archived.isEmpty()) {
             obstacles.add(
-                    "the cluster has archived settings, and refuses every change of its settings: " + listed(archived)
-                            + ". Remove them: " + DynamicSettings.removal(DynamicSettings.ARCHIVED, commands));
+                    "the cluster has archived settings, and refuses every change of its settings: " + listed(archived));
+            remedies.add(
+                    DynamicSettings.removal("To remove the archived settings", DynamicSettings.ARCHIVED, commands));
         }
         List<String> gone = facts.clusterSettings().stream()
                 .filter(key -> RemovedSettings.contain(key, running.major(), wanted.major()))
@@ -181,8 +187,8 @@ final class UpgradeCheck {
                 .toList();
         if (!gone.isEmpty()) {
             obstacles.add("Elasticsearch " + wanted.major() + " would archive these settings of the cluster, and then"
-                    + " refuse every change of its settings: " + listed(gone) + ". Remove them: "
-                    + DynamicSettings.removal(gone, commands));
+                    + " refuse every change of its settings: " + listed(gone));
+            remedies.add(DynamicSettings.removal("To remove the settings that would be archived", gone, commands));
         }
     }
 

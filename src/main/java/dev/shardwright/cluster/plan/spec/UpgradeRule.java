@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.answer.Reply.Answer;
 import dev.shardwright.base.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.UpgradeWatch.UpgradeReading;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapDecision;
@@ -42,7 +43,11 @@ public final class UpgradeRule {
     private UpgradeRule() {}
 
     /** The result of a check that a user requested. */
-    public record CheckResult(ConditionReason reason, String message) {}
+    public record CheckResult(ConditionReason reason, Message content) {
+        CheckResult(ConditionReason reason, String message) {
+            this(reason, Message.of(message));
+        }
+    }
 
     /** Whether the facts for a check are needed: for an upgrade in the spec, or because a user requested a check. */
     public static boolean needsFacts(ElasticCluster cluster, Observation seen, BootstrapDecision bootstrap) {
@@ -87,9 +92,12 @@ public final class UpgradeRule {
                 }
                 yield Optional.of(new Problem(
                         ConditionReason.UpgradeBlocked,
-                        "spec.version: the cluster cannot run Elasticsearch " + upgrade.wanted + " yet. "
-                                + text(found) + ". The operator checks this every minute, and then upgrades. To stay"
-                                + " with " + upgrade.running + ", set spec.version back"));
+                        new Message(
+                                "spec.version: the cluster cannot run Elasticsearch " + upgrade.wanted + " yet. "
+                                        + text(found),
+                                "The operator checks this every minute, and then upgrades. To stay with "
+                                        + upgrade.running + ", set spec.version back",
+                                found.remedies())));
             }
         };
     }
@@ -124,7 +132,7 @@ public final class UpgradeRule {
                     Findings found = UpgradeCheck.of(cluster, running.get(), wanted, facts);
                     yield new CheckResult(
                             found.obstacles().isEmpty() ? ConditionReason.NoObstacles : ConditionReason.ObstaclesFound,
-                            version + text(found));
+                            new Message(version + text(found), "", found.remedies()));
                 }
             };
         });

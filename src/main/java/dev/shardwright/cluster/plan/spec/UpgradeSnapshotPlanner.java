@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.integrity.UpgradeSnapshotRule;
 import dev.shardwright.base.integrity.UpgradeSnapshotScope;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -107,7 +108,9 @@ public final class UpgradeSnapshotPlanner {
             case UpgradeSnapshotRule.NotTrusted(String why) -> retry(last, name + " may not be usable: " + why);
             default ->
                 stuck(last)
-                        .map(stuck -> tryOtherRepository(stuck.since(), name + stuck.why()))
+                        .map(stuck -> tryOtherRepository(
+                                        stuck.since(), name + stuck.why().text())
+                                .withRemedies(stuck.why().remedies()))
                         .orElseGet(() -> waiting(name + " saves the cluster"));
         };
     }
@@ -134,7 +137,7 @@ public final class UpgradeSnapshotPlanner {
      *
      * @param why continues a sentence that begins with the name of the Snapshot
      */
-    private record Stuck(Instant since, String why) {}
+    private record Stuck(Instant since, Message why) {}
 
     /** Why a Snapshot without a result is not expected to get one. */
     private Optional<Stuck> stuck(Snapshot snapshot) {
@@ -142,13 +145,15 @@ public final class UpgradeSnapshotPlanner {
             Condition stalled = Conditions.find(snapshot, "Stalled").orElseThrow();
             return Optional.of(new Stuck(
                     Timestamps.parse(stalled.getLastTransitionTime()).orElse(s.now()),
-                    " is stalled: " + stalled.getMessage()));
+                    Message.stored(
+                            " is stalled: " + stalled.getMessage(),
+                            snapshot.getStatus().remedies())));
         }
         Optional<SnapshotObstacle> obstacle = obstacleToStart(snapshot).filter(SnapshotObstacle::lasts);
         if (obstacle.isPresent()) {
             return Optional.of(new Stuck(
                     Timestamps.created(snapshot),
-                    " cannot start: " + obstacle.get().message()));
+                    Message.of(" cannot start: " + obstacle.get().message())));
         }
         // A snapshot that has started and no longer runs is about to get its result.
         Optional<Instant> advanced = UpgradeSnapshots.hasStarted(snapshot)
@@ -157,11 +162,15 @@ public final class UpgradeSnapshotPlanner {
         return advanced.filter(at -> !s.now().isBefore(at.plus(SnapshotProgressRule.STANDSTILL)))
                 .map(at -> new Stuck(
                         at.plus(SnapshotProgressRule.STANDSTILL),
-                        " has copied nothing since " + Timestamps.text(at) + ". Check its repository. To start a new"
-                                + " one: "
-                                + s.commands()
-                                        .kubectl("delete essnap "
-                                                + snapshot.getMetadata().getName())));
+                        Message.of(
+                                " has copied nothing since " + Timestamps.text(at),
+                                "Check its repository",
+                                s.remedies()
+                                        .kubectl(
+                                                "To give it up, and start a new one",
+                                                "delete",
+                                                "essnap",
+                                                snapshot.getMetadata().getName()))));
     }
 
     /**
@@ -300,7 +309,8 @@ public final class UpgradeSnapshotPlanner {
      */
     private UpgradeHold hold(UpgradeSnapshotStatus status, boolean needsUser, Optional<Snapshot> create) {
         Instant again = since.isEmpty() && !needsUser ? s.now() : s.now().plus(RECHECK);
-        return new UpgradeHold(Optional.of(status), false, needsUser, create, Optional.empty(), Optional.of(again));
+        return new UpgradeHold(
+                Optional.of(status), false, needsUser, create, Optional.empty(), Optional.of(again), List.of());
     }
 
     private static UpgradeHold result(UpgradeSnapshotStatus status) {

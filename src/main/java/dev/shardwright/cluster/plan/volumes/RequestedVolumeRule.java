@@ -2,8 +2,10 @@ package dev.shardwright.cluster.plan.volumes;
 
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus.Intent;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
@@ -48,15 +50,15 @@ public final class RequestedVolumeRule {
                     REQUESTED + "the operator is reading shards and voting configuration from Elasticsearch");
         }
         String claim = Names.claim(node.name());
-        String cancel = ". To keep the volume: "
-                + s.commands().kubectl("annotate pvc " + claim + " " + Labels.REPLACE_VOLUME + "-");
+        Remedy cancel =
+                s.remedies().kubectl("To keep the volume", "annotate", "pvc", claim, Labels.REPLACE_VOLUME + "-");
         PlannedChanges nothing = new PlannedChanges(Map.of());
         List<ShardCopy> missing = s.shards().lostPrimaries();
         if (!missing.isEmpty()) {
             return VolumeReplacement.of(
                     node,
                     Phase.BLOCKED,
-                    REQUESTED + "waits for " + RemovalRules.describe(missing) + " to start" + cancel);
+                    Message.of(REQUESTED + "waits for " + RemovalRules.describe(missing) + " to start", cancel));
         }
         if (!s.isDraining(node)) {
             Optional<String> other = earlier.stream()
@@ -78,22 +80,33 @@ public final class RequestedVolumeRule {
             return VolumeReplacement.refused(
                     node,
                     ConditionReason.DataWouldBeLost,
-                    REQUESTED
-                            + "without it, no majority of the master nodes has the cluster state: use three master nodes"
-                            + cancel);
+                    Message.of(
+                            REQUESTED
+                                    + "without it, no majority of the master nodes has the cluster state: use three master nodes",
+                            cancel));
         }
-        Optional<String> obstacle = DrainRules.noRoomForShards(node, s, nothing);
+        Optional<Message> obstacle = DrainRules.noRoomForShards(node, s, nothing);
         if (obstacle.isPresent()) {
             return VolumeReplacement.refused(
-                    node, ConditionReason.NoRoomForShards, REQUESTED + obstacle.get() + cancel);
+                    node,
+                    ConditionReason.NoRoomForShards,
+                    obstacle.get().withCause(REQUESTED::concat).withRemedy(cancel));
         }
-        Optional<String> progress = RemovalRules.drainInProgress(node, s, nothing);
+        Optional<Message> progress = RemovalRules.drainInProgress(node, s, nothing);
         if (progress.isPresent()) {
-            return VolumeReplacement.of(node, Phase.DRAIN, REQUESTED + progress.get());
+            return VolumeReplacement.of(node, Phase.DRAIN, progress.get().withCause(REQUESTED::concat));
         }
         return VolumeReplacement.drained(
                 node,
-                REQUESTED + "other nodes have all of its data. To give it a new volume: "
-                        + s.commands().kubectl("delete pvc --wait=false " + claim) + cancel);
+                Message.of(
+                        REQUESTED + "other nodes have all of its data",
+                        s.remedies()
+                                .kubectl(
+                                        "To delete its volume, and give it a new one",
+                                        "delete",
+                                        "pvc",
+                                        "--wait=false",
+                                        claim),
+                        cancel));
     }
 }

@@ -3,7 +3,8 @@ package dev.shardwright.cluster.trial.plan;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.TrialStatus;
-import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.problems.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,20 +24,22 @@ public final class TrialMessages {
     private TrialMessages() {}
 
     /** The causes of the failed trials. Pools with the same cause are named together. */
-    public static Optional<Problem> failure(List<TrialStatus> trials) {
-        Map<String, List<String>> poolsByCause = new LinkedHashMap<>();
-        for (TrialStatus trial : trials) {
-            if (trial.state() == TrialStatus.State.Failed) {
-                poolsByCause
-                        .computeIfAbsent(trial.message(), cause -> new ArrayList<>())
-                        .add(trial.pool());
-            }
+    public static Optional<Problem> failure(Trials trials) {
+        Map<Message, List<String>> poolsByCause = new LinkedHashMap<>();
+        for (Trials.Trial trial : trials.in(TrialStatus.State.Failed)) {
+            poolsByCause
+                    .computeIfAbsent(trial.content(), cause -> new ArrayList<>())
+                    .add(trial.pool().name());
         }
-        return poolsByCause.entrySet().stream()
-                .map(failed -> (failed.getValue().size() == 1 ? "pool " : "pools ")
-                        + String.join(", ", failed.getValue()) + ": " + failed.getKey())
-                .reduce((one, other) -> one + "; " + other)
-                .map(causes -> new Problem(ConditionReason.TrialFailed, Advice.join(causes, CONSEQUENCE)));
+        List<Message> causes = poolsByCause.entrySet().stream()
+                .map(failed -> failed.getKey()
+                        .withCause(cause -> (failed.getValue().size() == 1 ? "pool " : "pools ")
+                                + String.join(", ", failed.getValue()) + ": " + cause))
+                .toList();
+        return causes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        ConditionReason.TrialFailed, Message.join("; ", causes).withAdvice(CONSEQUENCE)));
     }
 
     /** The messages of the events for trials that were skipped since the earlier status. */

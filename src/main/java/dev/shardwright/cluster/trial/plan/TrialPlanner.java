@@ -7,6 +7,7 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.api.TrialPolicy;
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -128,7 +129,7 @@ public final class TrialPlanner {
     }
 
     /** The rule {@link NodeRule#TrialNotPassed}. Of the nodes that are created, it holds only additional ones. */
-    public static Optional<String> trialNotPassed(NodeView node, PlanContext s, PlannedChanges chosen) {
+    public static Optional<Message> trialNotPassed(NodeView node, PlanContext s, PlannedChanges chosen) {
         Trials trials = s.trials();
         boolean waits = node.is(Intent.Create)
                 ? trials.holds(node.pool()) && node.ordinal() >= chosen.size(node.pool())
@@ -139,11 +140,13 @@ public final class TrialPlanner {
         }
         List<Trial> failed = trials.in(State.Failed);
         if (!failed.isEmpty()) {
-            return Optional.of(
-                    "the trial of pool " + failed.getFirst().pool().name() + " has failed, see the condition Stalled");
+            return Optional.of(Message.of(
+                    "the trial of pool " + failed.getFirst().pool().name() + " has failed, see the condition Stalled"));
         }
         Trial running = trials.in(State.Running).getFirst();
-        return Optional.of("waits for the trial of pool " + running.pool().name() + ": " + running.message());
+        return Optional.of(running.content()
+                .withCause(
+                        state -> "waits for the trial of pool " + running.pool().name() + ": " + state));
     }
 
     /** If all outdated nodes are down with a template that is not known to start, a correction does not wait for a trial. */
@@ -233,7 +236,7 @@ public final class TrialPlanner {
         return new Trial(
                 pool,
                 State.Running,
-                CONTROLLING + record.last().message(),
+                record.last().content().withCause(CONTROLLING::concat),
                 keepsTemplate(),
                 pod(TrialPod.CONTROL).isEmpty() ? Optional.of(new Step.Control(record)) : Optional.empty(),
                 pod.stream().flatMap(TrialVerdict::deadlines).toList());
@@ -264,7 +267,7 @@ public final class TrialPlanner {
             return new Trial(
                     pool,
                     failure.isPresent() ? State.Failed : State.Running,
-                    failure.map(Result::message).orElse(verdict.message()),
+                    failure.map(Result::content).orElse(verdict.content()),
                     keepsTemplate(),
                     Optional.empty(),
                     TrialVerdict.deadlines(pod).toList());
@@ -282,6 +285,7 @@ public final class TrialPlanner {
                 wanted,
                 verdict.state(),
                 verdict.message(),
+                verdict.content().remedies(),
                 Timestamps.text(now),
                 pod.getMetadata().getUid(),
                 Labels.annotation(pod, Labels.TRIAL_INPUTS).orElse(""),
@@ -333,26 +337,25 @@ public final class TrialPlanner {
             return new Trial(
                     pool,
                     State.Running,
-                    CONTROLLING + last.message(),
+                    last.content().withCause(CONTROLLING::concat),
                     keepsTemplate(),
                     step,
                     List.of(now.plusSeconds(1)));
         }
         if (last.state() == State.Skipped && isRequired()) {
+            String required = unknownImage
+                    .map(image -> "an upgrade without a snapshot cannot be undone, and only a trial shows"
+                            + " which version of Elasticsearch " + image + " has")
+                    .orElse("spec.update.trial is Required");
             return new Trial(
                     pool,
                     State.Failed,
-                    unknownImage
-                                    .map(image ->
-                                            "an upgrade without a snapshot cannot be undone, and only a trial shows"
-                                                    + " which version of Elasticsearch " + image + " has")
-                                    .orElse("spec.update.trial is Required")
-                            + ", but " + last.message(),
+                    last.content().withCause(why -> required + ", but " + why),
                     keepsTemplate(),
                     step,
                     List.of());
         }
-        return new Trial(pool, last.state(), last.message(), keepsTemplate(), step, List.of());
+        return new Trial(pool, last.state(), last.content(), keepsTemplate(), step, List.of());
     }
 
     private String podName() {

@@ -1,17 +1,17 @@
 package dev.shardwright.cluster.trial.plan;
 
 import dev.shardwright.api.TrialStatus.State;
-import dev.shardwright.base.kubernetes.ClusterCommands;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortText;
-import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.observation.ExitCause;
 import dev.shardwright.cluster.observation.LogTail;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PodWait;
+import dev.shardwright.cluster.observation.WaitingCause;
 import dev.shardwright.cluster.observation.watches.ObjectEvents;
 import dev.shardwright.cluster.trial.resources.TrialPod;
 import dev.shardwright.cluster.trial.resources.TrialRecord.Failure;
@@ -34,11 +34,11 @@ import java.util.stream.Stream;
  * What a trial pod shows about its template. It is Skipped only if the obstacle is one that a node would not have, or
  * that has nothing to do with the template. Every other pod in which Elasticsearch does not start has failed.
  *
- * @param message what the pod waits for, or the cause and what to do
+ * @param content what the pod waits for, or the cause and what to do
  * @param staysUseful whether a failed pod may still start, or the message refers to its log
  * @param unexplained a failure that may come from the differences between a trial pod and a node
  */
-public record TrialVerdict(State state, String message, boolean staysUseful, Optional<Failure> unexplained) {
+public record TrialVerdict(State state, Message content, boolean staysUseful, Optional<Failure> unexplained) {
     private static final Duration SCHEDULING = Duration.ofMinutes(1);
 
     /** A registry can be busy for a moment. */
@@ -69,7 +69,12 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     private static final int LONGEST_ERROR = 500;
 
     private TrialVerdict(State state, String message, boolean staysUseful) {
-        this(state, message, staysUseful, Optional.empty());
+        this(state, Message.of(message), staysUseful, Optional.empty());
+    }
+
+    /** The whole text. A status needs the content. */
+    public String message() {
+        return content.text();
     }
 
     /** The verdict on a pod that is not being deleted. */
@@ -89,10 +94,10 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
                 return skipped("container " + container.getName() + " needs more memory than a trial pod has");
             }
             if (end.isPresent() && TrialPod.isWrongVersion(container.getName(), end.get())) {
-                return failed(pod, end.get().getMessage().strip());
+                return failed(pod, Message.of(end.get().getMessage().strip()));
             }
-            Optional<String> failure = Names.CONTAINER.equals(container.getName()) && end.isPresent()
-                    ? Optional.of(new ExitCause(pod, Names.CONTAINER, end.get()).text())
+            Optional<Message> failure = Names.CONTAINER.equals(container.getName()) && end.isPresent()
+                    ? Optional.of(new ExitCause(pod, Names.CONTAINER, end.get()).message())
                     : NodeCondition.failure(pod, container);
             if (failure.isPresent()) {
                 return judged(pod, failure.get(), age).with(unexplainedFailure(pod, container));
@@ -100,11 +105,7 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
         }
         NodeCondition condition = NodeCondition.of(pod);
         if (condition.state() == NodeCondition.State.Failing && pod.getStatus().getReason() != null) {
-            return failed(
-                            pod,
-                            Advice.join(
-                                    condition.message(),
-                                    "See " + ClusterCommands.kubectl(pod, "describe pod " + name(pod))))
+            return failed(pod, condition.content().withRemedy(WaitingCause.events(pod)))
                     .with(Optional.of(Failure.withoutExit(
                             "",
                             lasting(pod.getStatus().getReason() + ": "
@@ -113,17 +114,13 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
         if (pod.getSpec().getNodeName() == null) {
             return withoutHost(pod, condition.message(), seen, age);
         }
-        String waits = PodWait.describe(pod, seen, now);
+        String waits = PodWait.describe(pod, seen, now).cause();
         if (MISSING.matcher(waits).find()) {
-            return judged(pod, waits, age);
+            return judged(pod, Message.of(waits), age);
         }
         if (now.isAfter(placed(pod).plus(TrialPod.LIMIT))) {
             String cause = "Elasticsearch has not started within " + TrialPod.LIMIT.toMinutes() + " minutes";
-            return failed(
-                            pod,
-                            Advice.join(
-                                    cause + (waits.isEmpty() ? "" : ": " + waits),
-                                    "See " + ClusterCommands.kubectl(pod, "describe pod " + name(pod))))
+            return failed(pod, Message.of(cause + (waits.isEmpty() ? "" : ": " + waits), WaitingCause.events(pod)))
                     .with(unexplainedWait(pod));
         }
         return running("Elasticsearch starts in the trial pod " + name(pod) + (waits.isEmpty() ? "" : ": " + waits));
@@ -204,7 +201,7 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     }
 
     private TrialVerdict with(Optional<Failure> failure) {
-        return new TrialVerdict(state, message, staysUseful, failure);
+        return new TrialVerdict(state, content, staysUseful, failure);
     }
 
     /** The times at which the verdict on a pod that does not change can become another one. */
@@ -269,16 +266,18 @@ public record TrialVerdict(State state, String message, boolean staysUseful, Opt
     }
 
     /** Some failures end by themselves, so they count only after a while. */
-    private static TrialVerdict judged(Pod pod, String failure, Duration age) {
+    private static TrialVerdict judged(Pod pod, Message failure, Duration age) {
         if (NodeCondition.onlyFailsToPull(pod)) {
-            return age.compareTo(PULLING) > 0 ? new TrialVerdict(State.Failed, failure, true) : running(failure);
+            return age.compareTo(PULLING) > 0
+                    ? new TrialVerdict(State.Failed, failure, true, Optional.empty())
+                    : running(failure.cause());
         }
-        boolean early = MISSING.matcher(failure).find() && age.compareTo(MISSING_OBJECT) <= 0;
-        return early ? running(failure) : failed(pod, failure);
+        boolean early = MISSING.matcher(failure.cause()).find() && age.compareTo(MISSING_OBJECT) <= 0;
+        return early ? running(failure.cause()) : failed(pod, failure);
     }
 
-    private static TrialVerdict failed(Pod pod, String message) {
-        return new TrialVerdict(State.Failed, message, message.contains(name(pod)));
+    private static TrialVerdict failed(Pod pod, Message message) {
+        return new TrialVerdict(State.Failed, message, message.text().contains(name(pod)), Optional.empty());
     }
 
     private static TrialVerdict skipped(String message) {

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.api.Legacy;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.TrialStatus.State;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
@@ -34,6 +36,7 @@ public record TrialRecord(List<String> started, Result last) {
      * The result of a trial.
      *
      * @param message empty if no trial pod was needed
+     * @param remedies those that the message names
      * @param at when the result was found
      * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
      * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
@@ -44,6 +47,7 @@ public record TrialRecord(List<String> started, Result last) {
             String revision,
             State state,
             String message,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Remedy> remedies,
             String at,
             String pod,
             String inputs,
@@ -51,13 +55,14 @@ public record TrialRecord(List<String> started, Result last) {
             @JsonInclude(JsonInclude.Include.NON_NULL) Failure failure) {
         public Result {
             message = Objects.toString(message, "");
+            remedies = Objects.requireNonNullElse(remedies, List.of());
             pod = Objects.toString(pod, "");
             inputs = Objects.toString(inputs, "");
         }
 
         /** A result that no trial pod has shown. */
         public static Result withoutPod(String revision, State state, String message, Instant now) {
-            return new Result(revision, state, message, Timestamps.text(now), "", "", false, null);
+            return new Result(revision, state, message, List.of(), Timestamps.text(now), "", "", false, null);
         }
 
         /** Whether Elasticsearch did not start in a trial pod. */
@@ -67,7 +72,11 @@ public record TrialRecord(List<String> started, Result last) {
 
         /** A copy of this result with the time at which it was found again. */
         Result confirmed(String time) {
-            return new Result(revision, state, message, time, pod, inputs, false, failure);
+            return new Result(revision, state, message, remedies, time, pod, inputs, false, failure);
+        }
+
+        public Message content() {
+            return Message.stored(message, remedies);
         }
 
         public Instant time() {
@@ -164,7 +173,16 @@ public record TrialRecord(List<String> started, Result last) {
                 + (last.failure.ofConfiguration && !last.failure.error.isEmpty() ? last.failure.error : last.message);
         return new TrialRecord(
                 started,
-                new Result(last.revision, State.Skipped, message, last.at, last.pod, last.inputs, false, null));
+                new Result(
+                        last.revision,
+                        State.Skipped,
+                        message,
+                        last.remedies,
+                        last.at,
+                        last.pod,
+                        last.inputs,
+                        false,
+                        null));
     }
 
     public TrialRecord withoutResult() {

@@ -7,11 +7,16 @@ import dev.shardwright.api.ElasticClusterStatusBuilder;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
+import dev.shardwright.api.Remedy;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.Verdict.State;
 import dev.shardwright.api.WorkStatus;
+import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cluster.observation.DiskUse;
@@ -21,6 +26,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +40,7 @@ import java.util.stream.Stream;
 public final class ClusterVerdictRule {
     private static final int MOST = 20;
     private static final int LONGEST_CAUSE = 300;
-    private static final int LONGEST_PROBLEM = 500;
+
     private static final int MOST_NODES = 6;
 
     /** The reasons with which Ready says that the cluster is not ready because a user has asked for something. */
@@ -50,21 +56,26 @@ public final class ClusterVerdictRule {
 
     private final ObjectMeta cluster;
     private final ElasticClusterStatus status;
+    private final Map<String, Message> messages;
     private final List<Referrer> referrers;
 
     /**
      * One state that applies.
      *
-     * @param message the cause without the name of its resource, and without advice
+     * @param cause the line of the verdict, before it is shortened
+     * @param command the next step; null if there is nothing to do
+     * @param message the whole message, without the name of its resource, and without the advice for a healthy cluster
      * @param other the resource that is the cause, unless it is the cluster
      */
-    private record Claim(State state, String cause, String command, String message, Optional<Referrer> other) {
-        Claim(State state, String cause, String command) {
+    private record Claim(State state, String cause, Remedy command, String message, Optional<Referrer> other) {
+        Claim(State state, String cause, Remedy command) {
             this(state, cause, command, cause, Optional.empty());
         }
     }
 
-    private ClusterVerdictRule(ObjectMeta cluster, ElasticClusterStatus status, List<Referrer> all) {
+    private ClusterVerdictRule(
+            ObjectMeta cluster, ElasticClusterStatus status, Map<String, Message> messages, List<Referrer> all) {
+        this.messages = messages;
         this.cluster = cluster;
         this.status = status;
         boolean isSettled = isTrue(ConditionType.Ready) && !isTrue(ConditionType.Reconciling);
@@ -76,24 +87,60 @@ public final class ClusterVerdictRule {
                 .toList();
     }
 
-    /** The status with its verdict. Its work is that of the cluster, followed by that of these resources. */
+    /** The verdict for a status whose messages are only stored. The remedies that only its earlier verdict has named go with that. */
     public static ElasticClusterStatus judged(
             ObjectMeta cluster, ElasticClusterStatus status, List<Referrer> referrers) {
-        ClusterVerdictRule rule = new ClusterVerdictRule(cluster, status, referrers);
-        return ElasticClusterStatusBuilder.builder(status)
-                .verdict(rule.verdict())
-                .work(Stream.concat(rule.ownWork(), rule.referrers.stream().flatMap(other -> other.work().stream()))
-                        .limit(MOST)
-                        .toList())
-                .build();
+        ElasticClusterStatusBuilder rest =
+                ElasticClusterStatusBuilder.builder(status).verdict(null).remedies(List.of());
+        String texts = Json.text(rest.build());
+        // Both are compared as JSON writes them.
+        rest.remedies(status.remedies().stream()
+                .filter(remedy -> texts.contains(Json.text(remedy.text()).replaceAll("^\"|\"$", "")))
+                .toList());
+        Map<String, Message> messages = status.conditions().stream()
+                .collect(Collectors.toMap(Condition::getType, Message::of, (first, later) -> first));
+        return judged(cluster, rest.build(), messages, referrers);
     }
 
     /**
-     * The verdict from the claim with the worst state. Of two with the same state the earlier one wins, because it is
+     * The status with its verdict. Its work and its remedies are those of the cluster, followed by those of these resources.
+     *
+     * @param messages those of the conditions of the status, by type
+     */
+    public static ElasticClusterStatus judged(
+            ObjectMeta cluster, ElasticClusterStatus status, Map<String, Message> messages, List<Referrer> referrers) {
+        ClusterVerdictRule rule = new ClusterVerdictRule(cluster, status, messages, referrers);
+        Claim worst = rule.worst();
+        return ElasticClusterStatusBuilder.builder(status)
+                .verdict(rule.verdict(worst))
+                .work(Stream.concat(rule.ownWork(), rule.referrers.stream().flatMap(other -> other.work().stream()))
+                        .limit(MOST)
+                        .toList())
+                .remedies(rule.remedies(worst))
+                .build();
+    }
+
+    private List<Remedy> remedies(Claim worst) {
+        return Stream.of(
+                        status.remedies().stream(),
+                        Stream.ofNullable(worst.command()),
+                        Stream.concat(worst.other().stream(), problems())
+                                .flatMap(other -> other.message().remedies().stream()))
+                .flatMap(remedies -> remedies)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Referrer> problems() {
+        return referrers.stream().filter(Referrer::isProblem).limit(MOST);
+    }
+
+    /**
+     * The claim with the worst state. Of two with the same state the earlier one wins, because it is
      * nearer to the cause.
      */
-    private Verdict verdict() {
-        Claim worst = Stream.of(
+    private Claim worst() {
+        return Stream.of(
                         outage().stream(),
                         ownProblems(),
                         referrers.stream().filter(Referrer::isProblem).map(this::claim),
@@ -106,22 +153,23 @@ public final class ClusterVerdictRule {
                 .flatMap(claims -> claims)
                 .min(Comparator.comparing(Claim::state))
                 .orElseThrow();
-        String cause = ShortText.firstSentences(worst.cause(), LONGEST_CAUSE);
+    }
+
+    private Verdict verdict(Claim worst) {
+        String cause = ShortText.beginning(worst.cause(), LONGEST_CAUSE);
         return new Verdict(
                 worst.state(),
                 cause,
-                cause.equals(worst.message()) ? null : Conditions.shortened(worst.message()),
+                cause.equals(worst.message()) ? null : worst.message(),
                 worst.other().map(Referrer::resource).orElse(null),
                 worst.other().map(this::otherNamespace).orElse(null),
-                worst.command(),
-                referrers.stream()
-                        .filter(Referrer::isProblem)
-                        .limit(MOST)
+                worst.command() == null ? null : worst.command().text(),
+                problems()
                         .map(other -> new Verdict.Problem(
                                 other.resource(),
                                 otherNamespace(other),
                                 other.reason(),
-                                ShortText.firstSentences(other.message(), LONGEST_PROBLEM)))
+                                other.message().text(Conditions.LONGEST)))
                         .toList());
     }
 
@@ -136,23 +184,26 @@ public final class ClusterVerdictRule {
         }
         String effect =
                 "red".equals(status.health()) ? "some data is not available: " : "the cluster does not answer: ";
-        String cause = message(isTrue(ConditionType.Stalled) ? ConditionType.Stalled : ConditionType.Ready);
-        return Optional.of(own(State.Unavailable, effect + cause));
+        return Optional.of(about(
+                isTrue(ConditionType.Stalled) ? ConditionType.Stalled : ConditionType.Ready,
+                State.Unavailable,
+                effect,
+                why()));
     }
 
     private Stream<Claim> ownProblems() {
         List<Claim> claims = new ArrayList<>();
         if (isTrue(ConditionType.Stalled)) {
-            claims.add(own(State.NeedsAction, message(ConditionType.Stalled)));
+            claims.add(own(State.NeedsAction, ConditionType.Stalled));
         }
         condition(ConditionType.CredentialsValid)
                 .filter(valid -> valid.getStatus().equals("False"))
-                .ifPresent(valid -> claims.add(own(State.NeedsAction, valid.getMessage())));
+                .ifPresent(valid -> claims.add(own(State.NeedsAction, ConditionType.CredentialsValid)));
         condition(ConditionType.Reconciling)
                 .filter(ReferrerRule::isError)
-                .ifPresent(error -> claims.add(own(State.Degraded, error.getMessage())));
+                .ifPresent(error -> claims.add(own(State.Degraded, ConditionType.Reconciling)));
         if (!(isTrue(ConditionType.Ready) && serves()) && !isRequested()) {
-            claims.add(own(State.Degraded, message(ConditionType.Ready)));
+            claims.add(own(State.Degraded, ConditionType.Ready));
         }
         return claims.stream();
     }
@@ -166,8 +217,10 @@ public final class ClusterVerdictRule {
         if (point == null || !point.needsAction()) {
             return Optional.empty();
         }
-        return Optional.of(own(
-                point.outcome() == RecoveryPoint.Outcome.Unknown ? State.Degraded : State.NeedsAction, point.action()));
+        return Optional.of(quoting(
+                point.outcome() == RecoveryPoint.Outcome.Unknown ? State.Degraded : State.NeedsAction,
+                point.action(),
+                why()));
     }
 
     /**
@@ -191,7 +244,7 @@ public final class ClusterVerdictRule {
                                 .filter(pool -> pool.replicas() != null)
                                 .map(pool -> SizeAdvice.toGrow(pool.pool(), pool.replicas(), pool.storage()))
                                 .collect(Collectors.joining()),
-                command("es " + cluster.getName() + " GET /_cat/allocation", cluster.getNamespace())));
+                onCluster().plugin("To see the disks", "es", "GET", "/_cat/allocation")));
     }
 
     /**
@@ -211,12 +264,13 @@ public final class ClusterVerdictRule {
         return Optional.of(new Claim(
                 State.Degraded,
                 "some shard copies are not assigned to a node, so the health is yellow",
-                command("es " + cluster.getName() + " GET /_cluster/allocation/explain", cluster.getNamespace())));
+                AllocationExplanation.command(onCluster())));
     }
 
     private Stream<Claim> requests() {
         return condition(ConditionType.Reconciling).filter(ConditionReason.Paused::isOf).stream()
-                .map(paused -> new Claim(State.Paused, paused.getMessage(), onCluster("resume")));
+                .map(paused -> new Claim(
+                        State.Paused, paused.getMessage(), onCluster().plugin("To apply the spec again", "resume")));
     }
 
     /**
@@ -230,12 +284,12 @@ public final class ClusterVerdictRule {
         Stream<Claim> others = referrers.stream()
                 .filter(other -> other.state() == State.Working)
                 .map(this::claim);
-        Stream<Claim> own = ownWork().map(work -> new Claim(State.Working, work.message(), null));
+        Stream<Claim> own = ownWork().map(work -> quoting(State.Working, work.message(), null));
         if ((isTrue(ConditionType.Ready) || isStandby()) && !isTrue(ConditionType.Reconciling)) {
             return Stream.concat(others, own);
         }
         ConditionType waiting = isTrue(ConditionType.Ready) ? ConditionType.Reconciling : ConditionType.Ready;
-        return Stream.concat(own, Stream.of(new Claim(State.Working, message(waiting), null)));
+        return Stream.concat(own, Stream.of(about(waiting, State.Working, "", null)));
     }
 
     /**
@@ -243,13 +297,13 @@ public final class ClusterVerdictRule {
      */
     private Claim atRest() {
         if (isStopped()) {
-            return new Claim(State.Stopped, message(ConditionType.Ready), onCluster("start"));
+            return about(ConditionType.Ready, State.Stopped, "", onCluster().plugin("To start the nodes", "start"));
         }
         if (isHandedOver()) {
-            return new Claim(State.Stopped, message(ConditionType.Ready), null);
+            return about(ConditionType.Ready, State.Stopped, "", null);
         }
         if (isStandby()) {
-            return new Claim(State.Healthy, status.recovery().message(), null);
+            return quoting(State.Healthy, status.recovery().message(), null);
         }
         String cause = status.nodes() + " nodes are ready, and the health is " + status.health()
                 + ("yellow".equals(status.health()) ? ", because a replica needs a second data node" : "");
@@ -257,8 +311,8 @@ public final class ClusterVerdictRule {
                 .filter(ConditionReason.ActionRecommended::isOf)
                 .map(advice -> new Claim(
                         State.Healthy,
-                        cause + ". Advice: " + advice.getMessage(),
-                        onCluster("why"),
+                        cause + ". Advice: " + messages.get(advice.getType()).cause(),
+                        why(),
                         cause,
                         Optional.empty()))
                 .orElseGet(() -> new Claim(State.Healthy, cause, null));
@@ -267,22 +321,42 @@ public final class ClusterVerdictRule {
     private Claim claim(Referrer other) {
         return new Claim(
                 other.state(),
-                other.resource() + ": " + other.message(),
-                other.isProblem() ? command("why " + other.resource(), other.namespace()) : null,
-                other.message(),
+                other.resource() + ": " + other.message().cause(),
+                other.isProblem()
+                        ? new Remedies(other.namespace(), other.resource())
+                                .plugin("To see what to do about " + other.resource(), "why")
+                        : null,
+                other.message().text(Conditions.LONGEST),
                 Optional.of(other));
     }
 
-    private Claim own(State state, String cause) {
-        return new Claim(state, cause, onCluster("why"));
+    private Claim own(State state, ConditionType type) {
+        return about(type, state, "", why());
     }
 
-    private String onCluster(String verb) {
-        return command(verb + " " + cluster.getName(), cluster.getNamespace());
+    /** The claim whose cause is that of a condition, after the effect. */
+    private Claim about(ConditionType type, State state, String effect, Remedy command) {
+        return condition(type)
+                .map(found -> new Claim(
+                        state,
+                        effect + messages.get(found.getType()).cause(),
+                        command,
+                        effect + found.getMessage(),
+                        Optional.empty()))
+                .orElseGet(() -> new Claim(state, effect + "the operator has not reported " + type + " yet", command));
     }
 
-    private static String command(String words, String namespace) {
-        return "kubectl shardwright " + words + " -n " + namespace;
+    /** The claim whose message is another text of the status. */
+    private Claim quoting(State state, String text, Remedy command) {
+        return new Claim(state, Message.stored(text, status.remedies()).cause(), command, text, Optional.empty());
+    }
+
+    private Remedy why() {
+        return onCluster().plugin("To see what to do", "why");
+    }
+
+    private Remedies onCluster() {
+        return new Remedies(cluster.getNamespace(), cluster.getName());
     }
 
     private Stream<WorkStatus> ownWork() {
@@ -319,10 +393,6 @@ public final class ClusterVerdictRule {
 
     private boolean isTrue(ConditionType type) {
         return condition(type).filter(found -> found.getStatus().equals("True")).isPresent();
-    }
-
-    private String message(ConditionType type) {
-        return condition(type).map(Condition::getMessage).orElse("the operator has not reported " + type + " yet");
     }
 
     private Optional<Condition> condition(ConditionType type) {

@@ -3,6 +3,7 @@ package dev.shardwright.cluster.verdict.plan;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.WorkStatus;
 import dev.shardwright.api.snapshot.RestoreReason;
+import dev.shardwright.base.kubernetes.Message;
 import java.util.Optional;
 
 /**
@@ -17,7 +18,7 @@ public record Referrer(
         String resource,
         Verdict.State state,
         String reason,
-        String message,
+        Message message,
         boolean waitsForCluster,
         Optional<WorkStatus> work) {
 

@@ -21,6 +21,7 @@ import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.api.user.UserReason;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.Urgencies;
@@ -116,7 +117,7 @@ public final class ReferrerRule {
                 name(),
                 running,
                 result.map(Condition::getReason).orElse(""),
-                work.message(),
+                quoting(work.message()),
                 result.filter(ConnectionReason::isRequestedStop).isPresent(),
                 Optional.of(work)));
     }
@@ -266,9 +267,15 @@ public final class ReferrerRule {
                 name(),
                 state,
                 reason,
-                message,
+                quoting(message),
                 waitsForCluster,
                 Optional.empty());
+    }
+
+    private Message quoting(String text) {
+        return Message.stored(
+                text == null ? "" : text,
+                resource.getStatus() instanceof HasConditions status ? status.remedies() : List.of());
     }
 
     private String name() {

@@ -122,7 +122,10 @@ record PodProblem(Pod pod, Instant now) {
                             "Correct spec.config or secureSettings"));
         }
         ExitCause exit = new ExitCause(pod, container, ended);
-        return finding(KibanaReason.PodsFailing, cause.isEmpty() ? exit.text() : exit.withLog(cause));
+        Message message = cause.isEmpty() ? exit.message() : exit.withLog(cause);
+        return new ResourceFinding(
+                KibanaReason.PodsFailing,
+                message.withCause(why -> "pod " + pod.getMetadata().getName() + ": " + why));
     }
 
     /** The pod waits for a host or an image. */

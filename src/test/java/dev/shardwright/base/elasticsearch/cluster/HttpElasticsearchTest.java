@@ -16,7 +16,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.Shards;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -124,7 +124,8 @@ class HttpElasticsearchTest {
         ShardCopy replica = Shards.of("logs/0: a -").getLast();
         try (TestServer server = TestServer.plain().answers(200, answer)) {
             HttpElasticsearch api = open(NO_DEADLINE, server.endpoint("es"));
-            assertThat(api.explain(replica).asOptional().map(why -> why.text(new ClusterCommands("shop", "es"))))
+            assertThat(api.explain(replica).asOptional().map(why -> why.message(new Remedies("shop", "es"))
+                            .text()))
                     .contains("Elasticsearch does not allocate logs[0] (no): enable: not allowed: enable=none");
             server.answers(200, "{\"index\": \"logs\", \"shard\": 0}");
             assertThat(failure(api.explain(replica)).problem()).isEqualTo(FailureKind.MALFORMED);

@@ -9,7 +9,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Node;
@@ -164,7 +164,7 @@ class ElasticsearchMonitorTest {
         fake.draining = Set.of("d-0");
         time.advance(Duration.ofSeconds(30));
         Optional<AllocationExplanation> first = fresh(STEADY_AGE).orElseThrow().explanation();
-        assertThat(first.orElseThrow().text(new ClusterCommands("shop", "es")))
+        assertThat(first.orElseThrow().message(new Remedies("shop", "es")).text())
                 .contains("books[0]", "filter: no node matches");
         fake.refusals = Map.of("filter", "the same cause with other numbers");
         time.advance(Duration.ofMinutes(2));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep;
-import dev.shardwright.base.kubernetes.ClusterCommands;
+import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -36,7 +36,7 @@ class FailedStepTest {
     }
 
     private static Optional<Problem> problem(Scene scene) {
-        return FailedStep.problem(scene.observe(), scene.plan(), ClusterCommands.of(scene.wanted()));
+        return FailedStep.problem(scene.observe(), scene.plan(), Remedies.of(scene.wanted()));
     }
 
     @ParameterizedTest

@@ -61,7 +61,8 @@ class SuspensionRuleTest {
     void podGetsNoNewerVersion() {
         scene.version("8.19.21", "9.5.3");
 
-        assertRefused(plan(prepared(scene, NODE), NODE), "with version 9.5.3. Run kubectl");
+        assertRefused(
+                plan(prepared(scene, NODE), NODE), "with version 9.5.3. To accept this, and stop the node: kubectl");
     }
 
     @Test
@@ -126,7 +127,7 @@ class SuspensionRuleTest {
                         .map(Problem::message)
                         .collect(Collectors.joining()))
                 .contains(text)
-                .endsWith("annotate esc es shardwright.dev/suspend- -n ns to end the suspension");
+                .endsWith("To end the suspension: kubectl annotate esc es shardwright.dev/suspend- -n ns");
     }
 
     private static List<String> stopped(Plan plan) {

@@ -97,7 +97,7 @@ class DrainRulesTest {
     void stalledDrainWithoutAKnownCauseRefersToAllocationExplain() {
         Scene scene = scene().answers(a -> a.draining("es-data-2"));
         assertThat(scene.node("es-data-2").message())
-                .contains("1 left (logs[0]); none of them is moving at the moment: see"
+                .contains("1 left (logs[0]); none of them is moving at the moment. To see why a shard is not allocated:"
                         + " kubectl shardwright es es GET /_cluster/allocation/explain -n ns");
     }
 

@@ -266,9 +266,9 @@ class UpgradeRuleTest {
                         "Elasticsearch 9.5.3: no obstacles found. Note: spec.image is an image of 8.19.21. Change it to one"
                                 + " of 9.5.3 together with spec.version"));
         assertThat(requested("9.5.3", bad).reason()).isEqualTo(ConditionReason.ObstaclesFound);
-        assertThat(requested("9.5.3", bad).message()).contains("ancient", "_block/write");
+        assertThat(requested("9.5.3", bad).content().text()).contains("ancient", "_block/write");
         assertThat(requested("8.19.22", bad).reason()).isEqualTo(ConditionReason.NoObstacles);
-        assertThat(requested("8.18.0", good).message()).contains("cannot go back to 8.18.0");
+        assertThat(requested("8.18.0", good).content().text()).contains("cannot go back to 8.18.0");
         assertThat(requested("9.5.3", Optional.empty()).reason()).isEqualTo(ConditionReason.CheckPending);
         assertThat(requested("9.5.3", Optional.of(failing(Duration.ofHours(1)))))
                 .isEqualTo(new UpgradeRule.CheckResult(

@@ -45,6 +45,7 @@ class TrialVerdictTest {
                 """
                 metadata:
                   name: es-all-trial
+                  namespace: ns
                   creationTimestamp: "%s"
                   labels: {shardwright.dev/trial-of: es}
                   annotations: {shardwright.dev/trial-reduced: "%s"}
@@ -127,7 +128,7 @@ class TrialVerdictTest {
             """)
     void eachFailureGetsAControlUnlessANodeWouldHaveItToo(String status, String container) {
         Pod pod = Serialization.unmarshal("""
-                metadata: {name: trial, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+                metadata: {name: trial, namespace: ns, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
                 spec: {nodeName: host, containers: []}
                 status: {%s}
                 """.formatted(Fixtures.NOW, status), Pod.class);
@@ -151,7 +152,7 @@ class TrialVerdictTest {
     private static TrialRecord.Failure failure(String name, String container, int exitCode, String log) {
         Pod pod = Serialization.unmarshal(
                 """
-                metadata: {name: %s, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
+                metadata: {name: %s, namespace: ns, creationTimestamp: "%s", labels: {shardwright.dev/trial-of: es}}
                 spec: {nodeName: host, containers: []}
                 status: {initContainerStatuses: [{name: %s, state: {terminated: {exitCode: %d, message: "%s"}}}]}
                 """.formatted(name, Fixtures.NOW, container, exitCode, log.replace("POD", name)), Pod.class);

@@ -105,7 +105,9 @@ class KibanaConditionsTest {
         String command = "kubectl delete pvc -l app=x -n other";
         at(0, container(2, CRASH.replace("Error: no", "Error: " + command), "{}"));
         assertThat(stalled().getMessage()).contains(command);
-        assertThat(kibana.getStatus().remedies()).isEmpty();
+        assertThat(kibana.getStatus().remedies())
+                .map(remedy -> remedy.text())
+                .containsExactly("kubectl logs kb-1 -c kibana --previous -n shop");
 
         refusal = Optional.of("To repair it: " + command);
         at(1);

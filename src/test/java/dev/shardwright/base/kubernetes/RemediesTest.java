@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ClusterCommandsTest {
+class RemediesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -17,7 +17,9 @@ class ClusterCommandsTest {
                 ""
             })
     void aShellPassesEachArgumentAsItIs(String argument) throws Exception {
-        String command = new ClusterCommands("shop", "search").plugin("es", "GET", argument);
+        String command = new Remedies("shop", "search")
+                .plugin("To ask", "es", "GET", argument)
+                .text();
 
         Process shell = new ProcessBuilder("bash", "-c", "kubectl() { printf '%s|' \"$@\"; }; " + command).start();
 
