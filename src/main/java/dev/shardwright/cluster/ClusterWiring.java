@@ -80,6 +80,7 @@ final class ClusterWiring implements AutoCloseable {
             ClusterDirectory directory,
             ClusterBackups.PauseEnd pauseEnd,
             TargetClusters clusters,
+            Handovers.BackupNotes notes,
             Consumer<ResourceID> changed) {
         ChildCaches caches = new ChildCaches(context);
         ClusterReferences references = new ClusterReferences(context, client);
@@ -142,7 +143,7 @@ final class ClusterWiring implements AutoCloseable {
                 new BackgroundReads<>(clock, BackgroundReads.threads("pause-end"), failure -> failure, changed));
         handovers = new Handovers(
                 api,
-                clusters,
+                clusters, notes,
                 references::hasRunningRestores,
                 new BackgroundReads<>(clock, BackgroundReads.threads("handover"), step -> step, changed));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);

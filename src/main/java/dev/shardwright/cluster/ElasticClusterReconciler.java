@@ -61,6 +61,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
     private final ClusterDirectory directory;
     private final OperatorSettings settings;
     private final ClusterBackups.PauseEnd pauseEnd;
+    private final Handovers.BackupNotes notes;
     private final ConnectionPool connections;
     private final ChangeSignal<ElasticCluster> signal = new ChangeSignal<>(this::forget);
     private final ReferrerWatch referrers = new ReferrerWatch(signal::changed);
@@ -80,12 +81,13 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
             ClusterDirectory directory,
             OperatorSettings settings,
             ClusterBackups.PauseEnd pauseEnd,
-            ConnectionPool connections) {
+            Handovers.BackupNotes notes, ConnectionPool connections) {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
         this.settings = settings;
         this.pauseEnd = pauseEnd;
+        this.notes = notes;
         this.connections = connections;
         this.monitor = new ElasticsearchMonitor(clock, HttpElasticsearch::new, signal::changed);
         this.publisher = new StatusPublisher(client);
@@ -103,7 +105,7 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
                 monitor,
                 directory,
                 pauseEnd,
-                connections.clusters(),
+                connections.clusters(), notes,
                 signal::changed);
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);

@@ -64,6 +64,9 @@ public final class SnapshotMetadata {
     /** Is "true" if it has the name of a schedule's run, but a user has taken it. No retention deletes it then. */
     public static final String MANUAL = Names.GROUP + "/manual";
 
+    /** Is "true" for the last backup of a handover. No run of a schedule has its writes. */
+    public static final String HANDOVER = Names.GROUP + "/handover";
+
     /** The runs that a user has taken out of retention: see KeptRuns. */
     public static final String KEPT = Names.GROUP + "/kept";
 

@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver;
 
+import dev.shardwright.snapshot.backup.LastBackupNotes;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.content.ClusterContent;
@@ -117,7 +118,7 @@ public final class RunningOperator implements AutoCloseable {
                 Duration.ofMillis(500));
         connections = new ConnectionPool(clock);
         reconciler = new ElasticClusterReconciler(
-                client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections), connections);
+                client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections), new LastBackupNotes(), connections);
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);

@@ -65,6 +65,11 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
     }
 
     @Override
+    default Reply<Boolean> isChangingRepository() {
+        return Reply.answer(cluster().snapshots.values().stream().anyMatch(snapshot -> cluster().clock.instant().isBefore(snapshot.end)));
+    }
+
+    @Override
     default Reply<Boolean> isWriting() {
         return Reply.answer(cluster().indices.values().stream().anyMatch(index -> !index.writesInProgress.isEmpty()));
     }

@@ -37,14 +37,15 @@ import java.util.stream.Stream;
  * The requests for the stored stage of a handover. Each step can be repeated, and the status records its result before the next
  * one begins.
  *
- * @param registration the name that Elasticsearch has for the repository of the last backup
+ * @param notes stores what the last backup can no longer store under the block
  */
 record HandoverSteps(
-        ElasticCluster resource, HandoverStatus status, String registration, TargetCluster cluster, KubernetesApi api) {
+        ElasticCluster resource, HandoverStatus status, Handovers.BackupNotes notes, TargetCluster cluster, KubernetesApi api) {
     /** It refuses new writes, new indices and changes of settings. It is persistent, so that it outlasts a restart. */
-    private static final String BLOCK = "cluster.blocks.read_only";
+    static final String BLOCK = "cluster.blocks.read_only";
 
     private static final String BLOCK_THAT_ALLOWS_DELETIONS = "cluster.blocks.read_only_allow_delete";
+    private static final String OTHER_SNAPSHOT = "waiting until no other snapshot is being taken or deleted";
     private static final String SUCCEEDED = "Succeeded";
 
     /** Does the next step, and blocks until its requests are answered. */
@@ -108,6 +109,10 @@ record HandoverSteps(
     private HandoverProgress block() {
         if (!isBlocked()) {
             runPolicies(false);
+            if (cluster.ask(DataApi::isChangingRepository)) {
+                return HandoverProgress.of(status, OTHER_SNAPSHOT + ". Writes go on until then");
+            }
+            notes.store(cluster);
             cluster.require(api -> api.putPersistentSettings(Map.of(BLOCK, new TextNode("true"))));
             if (!isBlocked()) {
                 return failed(Message.of("the transient setting " + BLOCK + " overrides the block", "Remove it"), true);
@@ -141,7 +146,7 @@ record HandoverSteps(
                 Remedies.kubectl(resource, "To take the last backup again", "delete", "essnap", status.backup()));
     }
 
-    /** Ends the handover if nothing was written since the backup began, and no other snapshot still writes to the repository. */
+    /** Ends the handover if nothing was written since the backup began, and no other snapshot still writes to a repository. */
     private HandoverProgress compare(Snapshot backup) {
         Optional<String> now = nameAtRest();
         if (!isBlocked() || !now.equals(Optional.of(status.backup()))) {
@@ -150,12 +155,8 @@ record HandoverSteps(
                     "the cluster may have accepted writes since Snapshot " + status.backup()
                             + " began, so another one follows");
         }
-        List<String> running = cluster.require(api -> api.listSnapshots(registration)).stream()
-                .filter(listed -> listed.state().equals(Optional.of(SnapshotInfo.State.IN_PROGRESS)))
-                .map(ListedSnapshot::name)
-                .toList();
-        if (!running.isEmpty()) {
-            return HandoverProgress.of(status, "waiting for the end of snapshot " + ShortList.of(running, 3));
+        if (cluster.ask(DataApi::isChangingRepository)) {
+            return HandoverProgress.of(status, OTHER_SNAPSHOT);
         }
         String name = backup.getStatus().snapshot();
         return HandoverProgress.at(
@@ -166,14 +167,14 @@ record HandoverSteps(
 
     /** Takes the claim about the last backup back if a user has removed the block. No new one is taken: the other site may write. */
     private HandoverProgress watch() {
-        if (status.snapshot() == null || (isBlocked() && nameAtRest().stream().allMatch(status.backup()::equals))) {
+        if (status.snapshot() == null || isBlocked()) {
             return HandoverProgress.stored(status);
         }
         return HandoverProgress.of(
                 status.toBuilder().snapshot(null).build(),
                 Message.of(
                         "the setting " + BLOCK
-                                + " was removed, or indices have changed, so the last backup can lack writes",
+                                + " was removed, so the last backup can lack writes",
                         "If the other site serves, save this cluster's data (docs/second-site.md#the-way-back)"),
                 true);
     }

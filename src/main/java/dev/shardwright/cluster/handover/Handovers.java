@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.handover;
 
+import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
@@ -39,11 +40,17 @@ import java.util.stream.Stream;
 public record Handovers(
         KubernetesApi api,
         TargetClusters clusters,
+        BackupNotes notes,
         Predicate<ElasticCluster> hasRunningRestores,
         BackgroundReads<Result> steps) {
     private static final Duration SOON = Duration.ofMillis(200);
     private static final Duration SLOWEST = Duration.ofSeconds(10);
     private static final Duration WHEN_DONE = Duration.ofMinutes(1);
+
+    public interface BackupNotes {
+        /** Stores in the cluster what a snapshot needs beside its metadata. */
+        void store(TargetCluster cluster);
+    }
 
     /** @param from the position for which the step has run */
     public record Result(HandoverStatus from, HandoverProgress progress) {}
@@ -68,7 +75,7 @@ public record Handovers(
                             ? HandoverProgress.stored(recorded.get())
                             : HandoverSteps.refused(recorded.get(), e));
         }
-        return Optional.of(rule.givenUp(recorded.get()).orElseGet(() -> step(result, recorded.get(), repositories)));
+        return Optional.of(rule.givenUp(recorded.get()).orElseGet(() -> step(result, recorded.get())));
     }
 
     /** Whether a user has changed a request. An annotation alone causes no reconcile. */
@@ -90,8 +97,7 @@ public record Handovers(
                 : Optional.empty();
     }
 
-    private HandoverProgress step(
-            ReconcileResult result, HandoverStatus stored, List<SnapshotRepository> repositories) {
+    private HandoverProgress step(ReconcileResult result, HandoverStatus stored) {
         ElasticCluster cluster = result.cluster();
         ResourceID id = ResourceID.fromResource(cluster);
         if (stored.stage().hasEnded()) {
@@ -101,7 +107,7 @@ public record Handovers(
         Predicate<Result> isCurrent = found -> found.from().equals(position);
         LinkState link = new LinkState.Usable(new ClusterEndpoint(CacheIndex.key(id), result.target(cluster)));
         HandoverSteps next = new HandoverSteps(
-                cluster, stored, registration(stored, repositories), clusters.at(() -> link, () -> {}), api);
+                cluster, stored, notes, clusters.at(() -> link, () -> {}), api);
         // The query never changes, so a step that sets the block has ended before one removes it.
         return steps.read(
                         id,
@@ -110,16 +116,18 @@ public record Handovers(
                         last -> new Result(position, next.next()))
                 .filter(isCurrent)
                 .map(Result::progress)
+                .filter(progress -> progress.status().stage() != Stage.GivenUp || !showsBlock(result))
                 .orElseGet(() -> HandoverProgress.stored(stored));
     }
 
-    private static String registration(HandoverStatus status, List<SnapshotRepository> repositories) {
-        return repositories.stream()
-                .filter(repository -> repository.getMetadata().getName().equals(status.repository()))
-                .findFirst()
-                .map(SnapshotRepository::getStatus)
-                .map(SnapshotRepositoryStatus::repository)
-                .orElse(status.repository());
+    /** Whether the last poll has found the block. Without the handover, the status would report it as that of a user. */
+    private static boolean showsBlock(ReconcileResult result) {
+        return result.facts().filter(facts -> facts.writeBlocks().settings().contains(HandoverSteps.BLOCK)).isPresent();
+    }
+
+    /** Whether the handover waits for the next poll of Elasticsearch. */
+    public static boolean needsPoll(ReconcileResult result) {
+        return result.handover().filter(progress -> progress.status().stage() == Stage.GivingUp).isPresent();
     }
 
     /** The time until the handover needs the next reconcile; empty if there is none. */

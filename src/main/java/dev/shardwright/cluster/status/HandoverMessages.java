@@ -44,7 +44,7 @@ final class HandoverMessages {
                             "hand-over",
                             "--give-up"));
         }
-        return message.withCause("the cluster refuses writes for a handover: "::concat)
+        return message.withCause("the cluster is being handed over to its standby: "::concat)
                 .withRemedy(
                         remedies.plugin("To give the handover up, and accept writes again", "hand-over", "--give-up"));
     }

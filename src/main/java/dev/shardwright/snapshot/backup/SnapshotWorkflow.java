@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.backup;
 
+import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -301,6 +303,7 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         if (SnapshotMetadata.imitatesRun(run.resource())) {
             marks.put(SnapshotMetadata.MANUAL, "true");
         }
+        Labels.label(run.resource(), HandoverStatus.LAST_BACKUP_OF).ifPresent(name -> marks.put(SnapshotMetadata.HANDOVER, "true"));
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
         Optional.ofNullable(counts.streams())

@@ -20,7 +20,7 @@ public record BackupRule(List<CatalogEntry> complete) {
     public static final Duration WEEK = Duration.ofDays(8);
 
     /**
-     * The backups, the newest first; if a schedule is named, its runs. Snapshots of other tools count only if the
+     * The backups, the newest first; if a schedule is named, its runs and the last backups of handovers. Snapshots of other tools count only if the
      * operator has taken no backup.
      */
     public Stream<CatalogEntry> backups(Optional<String> schedule) {
@@ -29,7 +29,7 @@ public record BackupRule(List<CatalogEntry> complete) {
     }
 
     private boolean isBackup(CatalogEntry snapshot, Optional<String> schedule) {
-        return schedule.isPresent() ? snapshot.series().equals(schedule) : isBackup(snapshot);
+        return schedule.isEmpty() || snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent() ? isBackup(snapshot) : snapshot.series().equals(schedule);
     }
 
     public boolean isBackup(CatalogEntry snapshot) {

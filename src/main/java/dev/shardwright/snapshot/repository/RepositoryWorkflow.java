@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.Doubt;
@@ -138,6 +140,7 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
                 }
                 return;
             }
+            forgetWriterAfterHandover();
             copyDoubt();
             if (!isVerified()) {
                 boolean isNew = register();
@@ -235,6 +238,19 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         } else {
             run.write(status.withOwnRegistrations(
                     OwnRegistrations.of(run.resource()).with(wanted.readOnly()).digests()));
+        }
+    }
+
+    /**
+     * Registers the repository read-only when a handover was given up, so that it is checked who has written there since. Only such
+     * a registration sees the snapshots of the other site, and Elasticsearch refuses it while the handover blocks.
+     */
+    private void forgetWriterAfterHandover() {
+        boolean wasHandedOver = Conditions.find(run.resource(), RepositoryStatusFactory.READY)
+                .filter(ConnectionReason.ClusterHandedOver::isOf)
+                .isPresent();
+        if (wasHandedOver && !wanted.isOfOthers() && registration().filter(found -> wanted.isShownAs(found, false)).isPresent()) {
+            send(wanted.readOnly(), run.resource().getStatus());
         }
     }
 

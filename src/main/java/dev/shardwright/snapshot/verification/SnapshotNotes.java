@@ -66,11 +66,18 @@ public record SnapshotNotes(List<String> closed, Map<String, Mount> mounts, Stri
         String text = PackedJson.pack(this);
         metadata.put(SnapshotMetadata.NOTES, text);
         if (bytes(metadata) > MOST_BYTES) {
-            cluster.attempt(api -> api.putMark(MARK, text));
+            mark(cluster);
             metadata.put(SnapshotMetadata.NOTES, Digest.shortOf(text));
         }
         if (bytes(metadata) > SnapshotMetadata.MOST_BYTES) {
             metadata.remove(SnapshotMetadata.NOTES);
+        }
+    }
+
+    /** Stores them in the cluster, for a snapshot whose metadata has no room for them. */
+    public void mark(TargetCluster cluster) {
+        if (!equals(NONE)) {
+            cluster.attempt(api -> api.putMark(MARK, PackedJson.pack(this)));
         }
     }
 

@@ -139,7 +139,8 @@ class PromoteCommandTest {
     void namedSnapshotIsAskedForWithoutAFieldInTheSpec() {
         standby("snapshot: old");
         repository("", "Ready False SecondWriter confirm the succession");
-        user.operatorWrites("esc/es", PROMOTED.replace("Promoted", "Promoted, snapshot: last"));
+        String promoted = PROMOTED.replace("Promoted", "Promoted, snapshot: last");
+        user.operatorWrites("esc/es", promoted, promoted);
 
         Kubectl promote = user.run("promote", "es", "--snapshot", "last");
 

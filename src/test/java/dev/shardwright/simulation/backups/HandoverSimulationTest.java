@@ -1,5 +1,8 @@
 package dev.shardwright.simulation.backups;
 
+import java.util.TreeMap;
+import java.time.Instant;
+import dev.shardwright.fakes.FakeSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -45,6 +48,7 @@ class HandoverSimulationTest {
                 .as("killed at moment %d", killAt)
                 .containsExactly(false, true, false);
         assertThat(site.reason("Ready", "True")).isEqualTo("AllNodesReady");
+        assertThat(site.reason("Stalled", "True")).isEmpty();
         assertThat(site.snapshots).hasSize(1);
         return site;
     }
@@ -92,6 +96,17 @@ class HandoverSimulationTest {
 
         site.assertHandedOver();
         assertThat(site.snapshots).hasSize(2);
+    }
+
+    @Test
+    void writesGoOnUntilARunningSnapshotHasEnded() {
+        Instant now = site.world.clock().instant();
+        site.data.snapshots.put("archive", new FakeSnapshot("archive", new TreeMap<>(), now, now.plus(Duration.ofMinutes(5))));
+        site.annotate(1, 0);
+        site.pass(Duration.ofMinutes(4));
+
+        assertThat(site.isBlocked()).isFalse();
+        site.assertHandedOver();
     }
 
     @Test
@@ -170,6 +185,7 @@ class HandoverSimulationTest {
     void removedBlockWithdrawsTheLastBackupAndStartsNoOther() {
         site.annotate(1, 0);
         site.assertHandedOver();
+        site.data.indices.remove("orders"); // As the lifecycle of a data stream does after downsampling.
         site.pass(Duration.ofMinutes(30));
         assertThat(site.reason("Stalled", "True")).isEmpty();
 

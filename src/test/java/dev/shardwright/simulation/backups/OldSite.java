@@ -1,5 +1,7 @@
 package dev.shardwright.simulation.backups;
 
+import dev.shardwright.simulation.elasticsearch.Registrations;
+import dev.shardwright.snapshot.backup.LastBackupNotes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -112,6 +114,7 @@ final class OldSite extends NoKubernetes {
         Handovers handovers = new Handovers(
                 this,
                 new TargetClusters(endpoint -> client),
+                new LastBackupNotes(),
                 cluster -> hasRestore,
                 new BackgroundReads<>(world.clock(), this::soon, step -> step, cluster -> world.operator()
                         .wake()));
@@ -145,6 +148,10 @@ final class OldSite extends NoKubernetes {
     }
 
     private void write() {
+        Registrations ofNodes = world.elasticsearch().routing().registrations();
+        if (ofNodes.isReadOnly() != isBlocked()) {
+            ofNodes.setReadOnly(isBlocked());
+        }
         if (!isBlocked()) {
             confirm();
         }

@@ -38,7 +38,7 @@ public final class Registrations {
         cluster.touched();
     }
 
-    boolean isReadOnly() {
+    public boolean isReadOnly() {
         return readOnly;
     }
 

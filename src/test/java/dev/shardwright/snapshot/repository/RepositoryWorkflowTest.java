@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import static dev.shardwright.snapshot.repository.Repositories.bucket;
 import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -494,6 +495,22 @@ class RepositoryWorkflowTest {
         world.reconcile();
         assertThat(world.changes()).isEmpty();
         assertThat(world.ready().getMessage()).contains("does not change or remove it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, True, Verified", "true, False, SecondWriter"})
+    void clusterWritesAgainAfterAHandoverUnlessTheOtherSiteHas(boolean hasOtherWriter, String status, String reason) {
+        ready();
+        world.kubernetes.link = new LinkState.Unusable(ConnectionReason.ClusterHandedOver, "handed over");
+        world.reconcile();
+        if (hasOtherWriter) {
+            world.cluster.snapshots.put("s", new FakeSnapshot("s", Map.of(SnapshotMetadata.CLUSTER, "you"), world.instant(), world.instant()));
+        }
+
+        world.kubernetes.link = FakeWorkflowKubernetes.FOUND;
+        world.reconcile();
+
+        assertThat(List.of(world.ready().getStatus(), world.ready().getReason())).containsExactly(status, reason);
     }
 
     @Test

@@ -43,13 +43,22 @@ public interface HttpLifecycle extends LifecycleApi {
                 "/_tasks?actions=indices:admin/forcemerge*", LifecycleJson.Tasks.class, LifecycleJson.Tasks::any));
     }
 
-    /** Each write of a document, also a single one or one by query, reaches its shard as the action bulk[s]. */
+    /** Each write of a document, also a single one or one by query, reaches its shard as bulk[s]; that of a follower index as bulk_shard_operations[s]. */
     @Override
     default Reply<Boolean> isWriting() {
         return client().ask(Request.get(
-                        "/_tasks?actions=indices:data/write/bulk%5Bs%5D*",
+                        "/_tasks?actions=indices:data/write/bulk*%5Bs%5D*",
                         LifecycleJson.Tasks.class, LifecycleJson.Tasks::any)
                 .as(Kind.TABLE));
+    }
+
+    /** Without such work, the filter leaves only the UUID. */
+    @Override
+    default Reply<Boolean> isChangingRepository() {
+        return client().ask(Request.get(
+                "/_cluster/state/customs?master_timeout=3s&filter_path=cluster_uuid,snapshots.snapshots.repository,snapshot_deletions.snapshot_deletions.repository",
+                LifecycleJson.RepositoryWork.class,
+                LifecycleJson.RepositoryWork::any));
     }
 
     @Override

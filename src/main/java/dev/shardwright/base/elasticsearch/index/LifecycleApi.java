@@ -23,6 +23,9 @@ public interface LifecycleApi {
     /** Whether a shard works on a request that writes or deletes documents, or has one in its queue. Fails unless all nodes answer. */
     Reply<Boolean> isWriting();
 
+    /** Whether a snapshot is being taken or deleted, in any repository. */
+    Reply<Boolean> isChangingRepository();
+
     /**
      * Merges each shard of an index to one segment. This can take hours, and continues when the time limit of the call has
      * ended: {@link #isMerging} shows when it has finished.

@@ -37,6 +37,12 @@ final class LifecycleJson {
         }
     }
 
+    record RepositoryWork(String clusterUuid, Optional<JsonNode> snapshots, Optional<JsonNode> snapshotDeletions) {
+        boolean any() {
+            return snapshots.isPresent() || snapshotDeletions.isPresent();
+        }
+    }
+
     record Segments(
             @JsonProperty("_shards") ClusterJson.ResponseCount responses, Optional<Map<String, Index>> indices) {
         record Index(Map<String, List<Copy>> shards) {
