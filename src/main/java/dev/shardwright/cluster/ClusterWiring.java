@@ -143,7 +143,8 @@ final class ClusterWiring implements AutoCloseable {
                 new BackgroundReads<>(clock, BackgroundReads.threads("pause-end"), failure -> failure, changed));
         handovers = new Handovers(
                 api,
-                clusters, notes,
+                clusters,
+                notes,
                 references::hasRunningRestores,
                 new BackgroundReads<>(clock, BackgroundReads.threads("handover"), step -> step, changed));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);

@@ -81,7 +81,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
             ClusterDirectory directory,
             OperatorSettings settings,
             ClusterBackups.PauseEnd pauseEnd,
-            Handovers.BackupNotes notes, ConnectionPool connections) {
+            Handovers.BackupNotes notes,
+            ConnectionPool connections) {
         this.client = client;
         this.clock = clock;
         this.directory = directory;
@@ -105,7 +106,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
                 monitor,
                 directory,
                 pauseEnd,
-                connections.clusters(), notes,
+                connections.clusters(),
+                notes,
                 signal::changed);
         wiring = Optional.of(wired);
         directory.connect(context.getPrimaryCache(), signal::changed);

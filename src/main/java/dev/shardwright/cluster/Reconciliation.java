@@ -103,7 +103,8 @@ public final class Reconciliation {
         // Keep watching. When a reading of the disks is due, its result causes a reconcile.
         Optional<Duration> disks = state.diskPolls().until(result);
         // Ready must not wait for the next steady poll.
-        PollMode mode = RequeuePolicy.opensServices(result) || Handovers.needsPoll(result)
+        PollMode mode = RequeuePolicy.opensServices(result)
+                        || Handovers.needsPoll(result)
                         || disks.filter(Duration::isZero).isPresent()
                 ? PollMode.CHANGING
                 : result.pollMode();

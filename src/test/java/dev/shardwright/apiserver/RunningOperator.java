@@ -1,6 +1,5 @@
 package dev.shardwright.apiserver;
 
-import dev.shardwright.snapshot.backup.LastBackupNotes;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.content.ClusterContent;
@@ -24,6 +23,7 @@ import dev.shardwright.lifecycle.IndexLifecycleReconciler;
 import dev.shardwright.migration.MigrationReconciler;
 import dev.shardwright.operator.NamespaceList;
 import dev.shardwright.operator.metrics.FleetMetrics;
+import dev.shardwright.snapshot.backup.LastBackupNotes;
 import dev.shardwright.snapshot.backup.SnapshotReconciler;
 import dev.shardwright.snapshot.recovery.RecoveryPauseEnd;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
@@ -118,7 +118,13 @@ public final class RunningOperator implements AutoCloseable {
                 Duration.ofMillis(500));
         connections = new ConnectionPool(clock);
         reconciler = new ElasticClusterReconciler(
-                client, clock, clusters, SETTINGS, new RecoveryPauseEnd(connections), new LastBackupNotes(), connections);
+                client,
+                clock,
+                clusters,
+                SETTINGS,
+                new RecoveryPauseEnd(connections),
+                new LastBackupNotes(),
+                connections);
         repositories = new SnapshotRepositoryReconciler(client, clock, clusters, connections);
         snapshots = new SnapshotReconciler(client, clock, clusters, connections);
         restores = new RestoreReconciler(client, clock, clusters, connections);

@@ -66,7 +66,8 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
 
     @Override
     default Reply<Boolean> isChangingRepository() {
-        return Reply.answer(cluster().snapshots.values().stream().anyMatch(snapshot -> cluster().clock.instant().isBefore(snapshot.end)));
+        return Reply.answer(cluster().snapshots.values().stream()
+                .anyMatch(snapshot -> cluster().clock.instant().isBefore(snapshot.end)));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.shardwright.cli.command;
 
-import dev.shardwright.cli.change.HandOverCommand;
 import dev.shardwright.cli.backup.BackupCommand;
 import dev.shardwright.cli.backup.SnapshotsCommand;
+import dev.shardwright.cli.change.HandOverCommand;
 import dev.shardwright.cli.change.PauseCommand;
 import dev.shardwright.cli.change.PromoteCommand;
 import dev.shardwright.cli.change.ReplaceVolumeCommand;
@@ -41,7 +41,9 @@ enum CommandName {
     BACKUP(Section.BACKUPS, "Takes a snapshot now, as the schedule of the cluster would"),
     SNAPSHOTS(Section.BACKUPS, "Lists the snapshots in the storage of a SnapshotRepository, or of a cluster"),
     RESTORE(Section.BACKUPS, "Brings indices or data streams back from a snapshot"),
-    HAND_OVER(Section.BACKUPS, "Ends all writes, and takes a last backup, so that the standby can take over without a loss"),
+    HAND_OVER(
+            Section.BACKUPS,
+            "Ends all writes, and takes a last backup, so that the standby can take over without a loss"),
     PROMOTE(Section.BACKUPS, "Lets a standby take the newest backup, and serve clients"),
     RESTART(Section.CHANGE, "Restarts one node, or all one after the other, by the rules of the operator"),
     STOP(Section.CHANGE, "Stops all nodes of a cluster, and keeps their data"),

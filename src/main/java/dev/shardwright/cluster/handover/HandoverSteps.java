@@ -14,8 +14,6 @@ import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
-import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.apply.KubernetesApi;
@@ -40,7 +38,11 @@ import java.util.stream.Stream;
  * @param notes stores what the last backup can no longer store under the block
  */
 record HandoverSteps(
-        ElasticCluster resource, HandoverStatus status, Handovers.BackupNotes notes, TargetCluster cluster, KubernetesApi api) {
+        ElasticCluster resource,
+        HandoverStatus status,
+        Handovers.BackupNotes notes,
+        TargetCluster cluster,
+        KubernetesApi api) {
     /** It refuses new writes, new indices and changes of settings. It is persistent, so that it outlasts a restart. */
     static final String BLOCK = "cluster.blocks.read_only";
 
@@ -173,8 +175,7 @@ record HandoverSteps(
         return HandoverProgress.of(
                 status.toBuilder().snapshot(null).build(),
                 Message.of(
-                        "the setting " + BLOCK
-                                + " was removed, so the last backup can lack writes",
+                        "the setting " + BLOCK + " was removed, so the last backup can lack writes",
                         "If the other site serves, save this cluster's data (docs/second-site.md#the-way-back)"),
                 true);
     }

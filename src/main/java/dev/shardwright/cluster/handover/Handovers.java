@@ -1,14 +1,13 @@
 package dev.shardwright.cluster.handover;
 
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.base.connection.ClusterEndpoint;
 import dev.shardwright.base.connection.LinkState;
+import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -106,8 +105,7 @@ public record Handovers(
         HandoverStatus position = HandoverProgress.position(stored);
         Predicate<Result> isCurrent = found -> found.from().equals(position);
         LinkState link = new LinkState.Usable(new ClusterEndpoint(CacheIndex.key(id), result.target(cluster)));
-        HandoverSteps next = new HandoverSteps(
-                cluster, stored, notes, clusters.at(() -> link, () -> {}), api);
+        HandoverSteps next = new HandoverSteps(cluster, stored, notes, clusters.at(() -> link, () -> {}), api);
         // The query never changes, so a step that sets the block has ended before one removes it.
         return steps.read(
                         id,
@@ -122,12 +120,16 @@ public record Handovers(
 
     /** Whether the last poll has found the block. Without the handover, the status would report it as that of a user. */
     private static boolean showsBlock(ReconcileResult result) {
-        return result.facts().filter(facts -> facts.writeBlocks().settings().contains(HandoverSteps.BLOCK)).isPresent();
+        return result.facts()
+                .filter(facts -> facts.writeBlocks().settings().contains(HandoverSteps.BLOCK))
+                .isPresent();
     }
 
     /** Whether the handover waits for the next poll of Elasticsearch. */
     public static boolean needsPoll(ReconcileResult result) {
-        return result.handover().filter(progress -> progress.status().stage() == Stage.GivingUp).isPresent();
+        return result.handover()
+                .filter(progress -> progress.status().stage() == Stage.GivingUp)
+                .isPresent();
     }
 
     /** The time until the handover needs the next reconcile; empty if there is none. */

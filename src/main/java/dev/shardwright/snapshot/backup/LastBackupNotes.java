@@ -11,6 +11,9 @@ import jakarta.inject.Singleton;
 public final class LastBackupNotes implements Handovers.BackupNotes {
     @Override
     public void store(TargetCluster cluster) {
-        SnapshotNotes.of(cluster.require(DataApi::listIndices).readable(), cluster.ask(DataApi::features).license()).mark(cluster);
+        SnapshotNotes.of(
+                        cluster.require(DataApi::listIndices).readable(),
+                        cluster.ask(DataApi::features).license())
+                .mark(cluster);
     }
 }

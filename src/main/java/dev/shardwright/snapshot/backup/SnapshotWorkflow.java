@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.backup;
 
-import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.Reason;
@@ -20,6 +19,7 @@ import dev.shardwright.base.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotProgress;
 import dev.shardwright.base.integrity.DoubtRule;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -303,7 +303,8 @@ final class SnapshotWorkflow implements Workflow<SnapshotStatus> {
         if (SnapshotMetadata.imitatesRun(run.resource())) {
             marks.put(SnapshotMetadata.MANUAL, "true");
         }
-        Labels.label(run.resource(), HandoverStatus.LAST_BACKUP_OF).ifPresent(name -> marks.put(SnapshotMetadata.HANDOVER, "true"));
+        Labels.label(run.resource(), HandoverStatus.LAST_BACKUP_OF)
+                .ifPresent(name -> marks.put(SnapshotMetadata.HANDOVER, "true"));
         references.clusterUuid(run.resource()).ifPresent(uuid -> marks.put(SnapshotMetadata.CLUSTER, uuid));
         Optional.ofNullable(counts.countedAt()).ifPresent(at -> marks.put(SnapshotMetadata.COUNTED, at));
         Optional.ofNullable(counts.streams())

@@ -29,7 +29,10 @@ public record BackupRule(List<CatalogEntry> complete) {
     }
 
     private boolean isBackup(CatalogEntry snapshot, Optional<String> schedule) {
-        return schedule.isEmpty() || snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent() ? isBackup(snapshot) : snapshot.series().equals(schedule);
+        return schedule.isEmpty()
+                        || snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent()
+                ? isBackup(snapshot)
+                : snapshot.series().equals(schedule);
     }
 
     public boolean isBackup(CatalogEntry snapshot) {

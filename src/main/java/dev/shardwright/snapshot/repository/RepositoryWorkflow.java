@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.External;
 import dev.shardwright.api.RestoreFrom;
@@ -20,6 +19,7 @@ import dev.shardwright.base.elasticsearch.repository.StorageAuthorities;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotApi.VerifiedNode;
 import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.NotKnownYetException;
@@ -249,7 +249,11 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         boolean wasHandedOver = Conditions.find(run.resource(), RepositoryStatusFactory.READY)
                 .filter(ConnectionReason.ClusterHandedOver::isOf)
                 .isPresent();
-        if (wasHandedOver && !wanted.isOfOthers() && registration().filter(found -> wanted.isShownAs(found, false)).isPresent()) {
+        if (wasHandedOver
+                && !wanted.isOfOthers()
+                && registration()
+                        .filter(found -> wanted.isShownAs(found, false))
+                        .isPresent()) {
             send(wanted.readOnly(), run.resource().getStatus());
         }
     }

@@ -84,7 +84,8 @@ class HandOverCommandTest {
     void failedBackupEndsTheWaitAndSaysThatWritesStayRefused() {
         cluster(READY);
         user.operatorWrites(
-                "esc/es", "handover: {number: 1, stage: Saving}, " + conditions("Stalled True HandoverBlocked disk full"));
+                "esc/es",
+                "handover: {number: 1, stage: Saving}, " + conditions("Stalled True HandoverBlocked disk full"));
 
         Kubectl command = user.run("hand-over", "es");
 
@@ -109,7 +110,9 @@ class HandOverCommandTest {
 
     @Test
     void printedPromoteRefusesTheSiteThatHandsOver() {
-        cluster("handover: {number: 1, stage: Done, snapshot: last}\nrecovery: {state: Restored, standby: {stage: Promoted}}\n" + BLOCKED);
+        cluster(
+                "handover: {number: 1, stage: Done, snapshot: last}\nrecovery: {state: Restored, standby: {stage: Promoted}}\n"
+                        + BLOCKED);
 
         Kubectl promote = user.run("promote", "es", "--snapshot", "last");
 

@@ -1,8 +1,5 @@
 package dev.shardwright.simulation.backups;
 
-import java.util.TreeMap;
-import java.time.Instant;
-import dev.shardwright.fakes.FakeSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -13,11 +10,14 @@ import dev.shardwright.api.Verdict;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.Stories;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -101,7 +101,8 @@ class HandoverSimulationTest {
     @Test
     void writesGoOnUntilARunningSnapshotHasEnded() {
         Instant now = site.world.clock().instant();
-        site.data.snapshots.put("archive", new FakeSnapshot("archive", new TreeMap<>(), now, now.plus(Duration.ofMinutes(5))));
+        site.data.snapshots.put(
+                "archive", new FakeSnapshot("archive", new TreeMap<>(), now, now.plus(Duration.ofMinutes(5))));
         site.annotate(1, 0);
         site.pass(Duration.ofMinutes(4));
 

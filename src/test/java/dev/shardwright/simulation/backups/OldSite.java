@@ -1,7 +1,5 @@
 package dev.shardwright.simulation.backups;
 
-import dev.shardwright.simulation.elasticsearch.Registrations;
-import dev.shardwright.snapshot.backup.LastBackupNotes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,7 +24,9 @@ import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.World;
+import dev.shardwright.simulation.elasticsearch.Registrations;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
+import dev.shardwright.snapshot.backup.LastBackupNotes;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import static dev.shardwright.snapshot.repository.Repositories.bucket;
 import static dev.shardwright.snapshot.repository.Repositories.repo;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import dev.shardwright.base.connection.directory.IdentitySupport;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.plan.RepositoryStatusFactory;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -504,13 +504,16 @@ class RepositoryWorkflowTest {
         world.kubernetes.link = new LinkState.Unusable(ConnectionReason.ClusterHandedOver, "handed over");
         world.reconcile();
         if (hasOtherWriter) {
-            world.cluster.snapshots.put("s", new FakeSnapshot("s", Map.of(SnapshotMetadata.CLUSTER, "you"), world.instant(), world.instant()));
+            world.cluster.snapshots.put(
+                    "s",
+                    new FakeSnapshot("s", Map.of(SnapshotMetadata.CLUSTER, "you"), world.instant(), world.instant()));
         }
 
         world.kubernetes.link = FakeWorkflowKubernetes.FOUND;
         world.reconcile();
 
-        assertThat(List.of(world.ready().getStatus(), world.ready().getReason())).containsExactly(status, reason);
+        assertThat(List.of(world.ready().getStatus(), world.ready().getReason()))
+                .containsExactly(status, reason);
     }
 
     @Test

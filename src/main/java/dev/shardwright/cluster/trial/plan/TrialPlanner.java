@@ -95,10 +95,10 @@ public final class TrialPlanner {
     /** Whether a pool has started with its wanted template, and that has this image. One trial shows the version for all. */
     private boolean hasStarted(String image, Map<String, String> revisions) {
         return cluster.getSpec().nodePools().stream()
-                .filter(any -> ImageName.ownOf(cluster.getSpec(), any).equals(Optional.of(image)))
-                .anyMatch(any -> seen.statefulSet(any.name())
+                .filter(other -> ImageName.ownOf(cluster.getSpec(), other).equals(Optional.of(image)))
+                .anyMatch(other -> seen.statefulSet(other.name())
                         .map(TrialRecord::of)
-                        .filter(known -> known.started().contains(revisions.get(any.name())))
+                        .filter(known -> known.started().contains(revisions.get(other.name())))
                         .isPresent());
     }
 
