@@ -354,6 +354,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("dev.shardwright.cluster.*..")
                     .and(resideOutsideOfPackages(
+                            "dev.shardwright.cluster.handover",
                             "dev.shardwright.cluster.identity",
                             "dev.shardwright.cluster.legacy",
                             "dev.shardwright.cluster.recovery..",

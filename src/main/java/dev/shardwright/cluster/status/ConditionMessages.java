@@ -193,8 +193,11 @@ final class ConditionMessages {
                 .withRemedy(remedies.kubectl("To see that Restore", "get", "esrestore"));
     }
 
-    /** Why Elasticsearch refuses writes, and what to do; empty if it does not. */
+    /** Why Elasticsearch refuses writes, and what to do; empty if it does not, or if a handover has asked for that. */
     static Optional<Message> blockedWrites(Known known, ReconcileResult report) {
+        if (report.blockingHandover().isPresent()) {
+            return Optional.empty();
+        }
         WriteBlocks blocks = known.writeBlocks();
         if (!blocks.settings().isEmpty()) {
             return Optional.of(Message.of(

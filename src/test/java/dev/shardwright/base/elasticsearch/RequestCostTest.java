@@ -58,7 +58,7 @@ class RequestCostTest extends OneDataServerTest {
             "/_(index_template|component_template|template|ingest/pipeline|ilm/policy)/[^*/][^/]*",
             "/_(synonyms|inference|ml/trained_models|scripts|enrich/policy|search/pipeline)/" + NAME,
             "/_(snapshot|security|xpack/security|(plugins|opendistro)/(_ism|_security))(/.*)?",
-            "/_(tasks|recovery|license|ilm/status|ssl/certificates|internal/desired_nodes/_latest)",
+            "/_(tasks|recovery|license|ilm/status|slm/status|ssl/certificates|internal/desired_nodes/_latest)",
             "/[.]security/_search"));
 
     private static final String NAMED_METADATA = "/_cluster/state/(version,)?metadata/" + NAME;

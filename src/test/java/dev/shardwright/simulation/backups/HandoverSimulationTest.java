@@ -165,6 +165,19 @@ class HandoverSimulationTest {
     }
 
     @Test
+    void changeOfTheNodesWaitsAndAdvisesNoRemovalOfTheBlock() {
+        site.annotate(1, 0);
+        site.assertHandedOver();
+
+        site.edit("config: {indices.memory.index_buffer_size: 20%}");
+        site.pass(Duration.ofMinutes(30));
+
+        assertThat(site.reason("Stalled", "True")).isNotEmpty();
+        assertThat(site.world.resource().live().getStatus().toString()).doesNotContain("/_cluster/settings");
+        assertThat(site.isBlocked()).isTrue();
+    }
+
+    @Test
     void oldOrForeignRequestBeginsNothingAndANewOneDoes() {
         site.annotate(1, 0);
         site.assertHandedOver();

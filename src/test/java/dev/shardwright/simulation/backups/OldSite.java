@@ -49,7 +49,7 @@ final class OldSite extends NoKubernetes {
     static final String BLOCK = "cluster.blocks.read_only";
     private static final String NODES = """
             version: 8.19.21
-            nodePools: [{name: all, replicas: 1, roles: [master, data], storage: {size: 1Gi}}]
+            nodePools: [{name: all, replicas: 3, roles: [master, data], storage: {size: 1Gi}}]
             """;
 
     final World world;
@@ -98,7 +98,12 @@ final class OldSite extends NoKubernetes {
     }
 
     void removeRestoreFrom() {
-        world.edit(Fixtures.cluster(NODES).getSpec());
+        edit("");
+    }
+
+    /** Sets the spec to its nodes and these fields. */
+    void edit(String fields) {
+        world.edit(Fixtures.cluster(NODES + fields).getSpec());
     }
 
     private boolean kills() {

@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.answer.ServerState;
 import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.cluster.handover.plan.HandoverRule;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
@@ -81,6 +82,11 @@ final class ShutdownRules {
         if (s.details().shutdowns() instanceof Shutdowns.Blocked) {
             List<String> settings = s.facts().orElseThrow().writeBlocks().settings();
             String cause = "its " + what + " cannot be registered while ";
+            if (HandoverRule.inStatus(s.cluster())
+                    .filter(handover -> handover.stage().blocks())
+                    .isPresent()) {
+                return Message.of(cause + "the cluster refuses writes for its handover");
+            }
             return settings.isEmpty()
                     ? Message.of(cause + "the cluster is read-only")
                     : Message.of(
