@@ -3,6 +3,7 @@ package dev.shardwright.cli.kubeconfig;
 import dev.shardwright.base.kubernetes.errors.Rejection;
 import dev.shardwright.cli.kubectl.KubectlServer;
 import dev.shardwright.cli.kubectl.UserKubectl;
+import dev.shardwright.cli.terminal.CommandFailure;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -35,14 +36,20 @@ public record PodPort(String address, int port, BooleanSupplier works, Runnable 
     static Opener through(UserKubectl kubectl) {
         return (pod, port) -> {
             AtomicReference<String> lastLine = new AtomicReference<>("kubectl has not answered");
-            KubectlServer forward = kubectl.in(pod.getNamespace())
-                    .serve(
-                            "Forwarding from 127.0.0.1:",
-                            lastLine::set,
-                            "port-forward",
-                            "--address=127.0.0.1",
-                            "pod/" + pod.getName(),
-                            ":" + port);
+            KubectlServer forward;
+            try {
+                forward = kubectl.in(pod.getNamespace())
+                        .serve(
+                                "Forwarding from 127.0.0.1:",
+                                lastLine::set,
+                                "port-forward",
+                                "--address=127.0.0.1",
+                                "pod/" + pod.getName(),
+                                ":" + port);
+            } catch (CommandFailure e) {
+                // A takeover may have moved nodes by now, so it must not end as if nothing was changed.
+                throw new UnreachableException(e.getMessage());
+            }
             Optional<String> ports = forward.awaitStart();
             if (ports.isEmpty()) {
                 forward.close();
