@@ -5,6 +5,7 @@ import dev.shardwright.cli.kubeconfig.Kubeconfig;
 import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.kubeconfig.PortForwards;
 import dev.shardwright.cli.takeover.access.ClientKubernetes;
+import dev.shardwright.cli.takeover.access.ForwardedConnections;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -19,7 +20,8 @@ public record UserCluster(Kubeconfig kubeconfig, Optional<String> namespace) {
                 PortForwards<HttpTakeover> forwards =
                         new PortForwards<>(access, HttpTakeover::new, HttpTakeover::close)) {
             String name = namespace.orElse(access.namespace());
-            TakeoverObserver observer = new TakeoverObserver(new ClientKubernetes(access.client(), name), forwards::to);
+            TakeoverObserver observer = new TakeoverObserver(
+                    new ClientKubernetes(access.client(), name), new ForwardedConnections(forwards));
             return new TakeoverRun(observer, Time.REAL, request.inNamespace(name), out, err).run();
         }
     }

@@ -36,6 +36,7 @@ class WaitsTest {
     void oneUnreachablePod() {
         world.unreachable = NEW_POD::equals;
         assertThat(world.forwards()).as(world::output).isEqualTo(ExitCode.DONE);
+        assertThat(world.keptPods).isNotEmpty().doesNotContain(NEW_POD);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.shardwright.cli.kubeconfig.PodLogin;
 import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.takeover.TakeoverRequest.Goal;
 import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
+import dev.shardwright.cli.takeover.access.PodConnections;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
 import dev.shardwright.cli.takeover.objects.CommandLines;
@@ -48,6 +49,9 @@ final class World implements Time {
 
     /** The pods to which no port can be forwarded. */
     Predicate<String> unreachable = pod -> false;
+
+    /** The pods whose connection had to stay open. */
+    final List<String> keptPods = new ArrayList<>();
 
     Choices choices;
     Optional<String> source = Optional.empty();
@@ -201,12 +205,26 @@ final class World implements Time {
                         source, mode, goal, gitOpsRemoved, Duration.ofMinutes(1), choices, commands)
                 .inNamespace(Fixture.NAMESPACE);
         try {
-            return new TakeoverRun(new TakeoverObserver(api, this::connect), this, request, out, out).run();
+            return new TakeoverRun(new TakeoverObserver(api, connections()), this, request, out, out).run();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         } finally {
             require(!output().contains("ObjectMeta("), "a message shows a whole object instead of its title");
         }
+    }
+
+    private PodConnections connections() {
+        return new PodConnections() {
+            @Override
+            public TakeoverApi to(Pod pod, PodLogin login) {
+                return connect(pod, login);
+            }
+
+            @Override
+            public void keep(Pod pod) {
+                keptPods.add(Metadata.name(pod));
+            }
+        };
     }
 
     /** A pod that has an entry in {@link #passwords} refuses each other one. */

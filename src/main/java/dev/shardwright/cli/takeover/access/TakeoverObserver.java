@@ -83,6 +83,7 @@ public record TakeoverObserver(Kubernetes kubernetes, PodConnections connections
         for (String pod : running) {
             switch (ask(namespace, pod, pods.get(pod), TakeoverObserver::contact)) {
                 case Reply.Answer<Contact>(var contact) -> {
+                    connections.keep(namespace.get(Kind.POD, pod).orElseThrow());
                     return contact;
                 }
                 case Reply.Failure<Contact> failure -> last = failure.withMessage(pod + ": " + failure.message());
