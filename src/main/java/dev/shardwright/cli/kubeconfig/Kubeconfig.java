@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cli.kubectl.ConnectionOptions;
 import dev.shardwright.cli.kubectl.KubectlCall;
 import dev.shardwright.cli.kubectl.KubectlJson;
+import dev.shardwright.cli.kubectl.PodAccount;
 import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
@@ -14,13 +15,12 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.Serial;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The Kubernetes cluster that a command uses with the user's rights, as the options --kubeconfig, --context and --as name it. */
 public record Kubeconfig(Computer computer, ConnectionOptions given) {
     /**
-     * Connects through kubectl. Without kubectl, or in a pod without a kubeconfig, the library connects itself.
+     * Connects through kubectl. Without kubectl, or in a pod without a current context, the library connects itself.
      *
      * @param command its name, which the API server shows in audit logs and as the manager of changed fields
      * @throws InvalidException if the kubeconfig names no cluster
@@ -35,16 +35,16 @@ public record Kubeconfig(Computer computer, ConnectionOptions given) {
                 hasKubectl ? List.of(view()) : PlainKubeconfig.files(computer, Optional.ofNullable(given.file));
         Optional<KubeconfigContext> context = KubeconfigContext.in(files, Optional.ofNullable(given.context));
         KubernetesClientBuilder builder = new KubernetesClientBuilder().withKubernetesSerialization(serialization);
+        String namespace = PodAccount.namespace(
+                computer, context.map(KubeconfigContext::namespace).orElse(""));
         if (context.isEmpty()) {
-            if (given.file != null || !computer.environment().containsKey("KUBERNETES_SERVICE_HOST")) {
-                throw new InvalidException("no kubeconfig has a current context: use --kubeconfig or --context");
-            }
-            Config ofPod = Config.autoConfigure(null);
-            return direct(builder, named(ofPod, command), Objects.requireNonNullElse(ofPod.getNamespace(), "default"));
+            return direct(builder, named(ofPod(), command), namespace);
         }
         KubeconfigContext chosen = context.get();
         if (!hasKubectl) {
-            return direct(builder, named(PlainKubeconfig.settings(chosen), command), chosen.namespace());
+            Config config = PlainKubeconfig.settings(
+                    chosen, () -> PlainKubeconfig.newestToken(computer, Optional.ofNullable(given.file), chosen));
+            return direct(builder, named(config, command), namespace);
         }
         UserKubectl kubectl = pinnedTo(chosen.name());
         Config config = Config.empty();
@@ -53,7 +53,21 @@ public record Kubeconfig(Computer computer, ConnectionOptions given) {
         KubernetesClient client = builder.withConfig(named(config, command))
                 .withHttpClientFactory(new KubectlTransport(kubectl))
                 .build();
-        return new KubernetesAccess(client, chosen.namespace(), PodPort.through(kubectl));
+        return new KubernetesAccess(client, namespace, PodPort.through(kubectl));
+    }
+
+    /** Returns the settings for the service account. The library itself would skip it if there is any kubeconfig. */
+    private Config ofPod() {
+        PodAccount account = PodAccount.of(computer)
+                .orElseThrow(() ->
+                        new InvalidException("no kubeconfig has a current context: use --kubeconfig or --context"));
+        String token = account.token()
+                .orElseThrow(() -> new CommandFailure(account.tokenFile() + " is empty, or cannot be read"));
+        Config config = Config.empty();
+        config.setMasterUrl(account.server());
+        config.setCaCertFile(account.authorityFile().toString());
+        config.setOauthTokenProvider(new RotatingToken(token, account::token));
+        return config;
     }
 
     /** The merged kubeconfig, without its secrets. */
@@ -83,6 +97,11 @@ public record Kubeconfig(Computer computer, ConnectionOptions given) {
         if (given.user != null) {
             config.setImpersonateUsername(given.user);
         }
+        String proxy = new ProxyVariables(computer.environment())
+                .proxyFor(config.getMasterUrl())
+                .orElse(null);
+        config.setHttpProxy(proxy);
+        config.setHttpsProxy(proxy);
         return KubernetesAccess.of(builder.withConfig(config).build(), namespace);
     }
 

@@ -54,9 +54,8 @@ record KubeconfigContext(String name, JsonNode context, JsonNode cluster, JsonNo
         return cluster.path("server").asText();
     }
 
-    /** The namespace that kubectl would use without -n. */
+    /** Returns an empty text if the context has no namespace. */
     String namespace() {
-        String namespace = context.path("namespace").asText("");
-        return namespace.isEmpty() ? "default" : namespace;
+        return context.path("namespace").asText("");
     }
 }

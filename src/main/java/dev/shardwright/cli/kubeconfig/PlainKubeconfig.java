@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,33 @@ final class PlainKubeconfig {
 
     /** Reads the given file, or else those of KUBECONFIG, or else ~/.kube/config. It makes the paths in them absolute. */
     static List<JsonNode> files(Computer computer, Optional<Path> given) {
+        return paths(computer, given).map(PlainKubeconfig::read).toList();
+    }
+
+    /**
+     * Reads the token of a context again. The result is empty if the context now has another cluster or another
+     * user, so that no server gets the token of another one.
+     */
+    static Optional<String> newestToken(Computer computer, Optional<Path> given, KubeconfigContext chosen) {
+        try {
+            // A pipe can be read only once.
+            List<JsonNode> files = paths(computer, given)
+                    .filter(Files::isRegularFile)
+                    .map(PlainKubeconfig::read)
+                    .toList();
+            KubeconfigContext now =
+                    KubeconfigContext.in(files, Optional.of(chosen.name())).orElseThrow();
+            JsonNode token = now.user().path("token");
+            boolean isSame = now.cluster().equals(chosen.cluster())
+                    && now.context().path("user").equals(chosen.context().path("user"));
+            return isSame && isSet(token) ? Optional.of(token.asText()) : Optional.empty();
+        } catch (Kubeconfig.InvalidException e) {
+            // Another program can be writing the file.
+            return Optional.empty();
+        }
+    }
+
+    private static Stream<Path> paths(Computer computer, Optional<Path> given) {
         String variable = computer.environment().getOrDefault("KUBECONFIG", "");
         String home = computer.environment().getOrDefault("HOME", System.getProperty("user.home"));
         Stream<Path> usual = variable.isEmpty()
@@ -46,9 +74,7 @@ final class PlainKubeconfig {
         return given.map(Stream::of)
                 .orElse(usual)
                 .map(computer.folder()::resolve)
-                .filter(Files::exists)
-                .map(PlainKubeconfig::read)
-                .toList();
+                .filter(Files::exists);
     }
 
     private static JsonNode read(Path file) {
@@ -74,9 +100,10 @@ final class PlainKubeconfig {
     /**
      * Returns the settings of the library for a context.
      *
+     * @param newestToken is asked before each request, if the context has a token
      * @throws CommandFailure if it has a field that the library does not honor
      */
-    static Config settings(KubeconfigContext chosen) {
+    static Config settings(KubeconfigContext chosen, Supplier<Optional<String>> newestToken) {
         List<String> refused = new ArrayList<>();
         ObjectNode context = honored(chosen.context(), "context", OF_CONTEXT, refused);
         ObjectNode cluster = honored(chosen.cluster(), "cluster", OF_CLUSTER, refused);
@@ -106,6 +133,9 @@ final class PlainKubeconfig {
                 only("user", user))));
         config.setMasterUrl(chosen.server().replaceFirst("/*$", "/"));
         config.setImpersonateUsername(impersonated);
+        if (user.has("token")) {
+            config.setOauthTokenProvider(new RotatingToken(user.get("token").asText(), newestToken));
+        }
         return config;
     }
 

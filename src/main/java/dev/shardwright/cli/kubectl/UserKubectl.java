@@ -157,11 +157,11 @@ public record UserKubectl(
     }
 
     public String currentNamespace() {
-        return namespace
-                .or(() -> start("config", "view", "--minify", "-o", "jsonpath={.contexts[0].context.namespace}")
-                        .optionalText())
-                .filter(name -> !name.isEmpty())
-                .orElse("default");
+        if (namespace.isPresent() && !namespace.get().isEmpty()) {
+            return namespace.get();
+        }
+        KubectlCall ofContext = start("config", "view", "--minify", "-o", "jsonpath={.contexts[0].context.namespace}");
+        return PodAccount.namespace(computer, ofContext.optionalText().orElse(""));
     }
 
     /** A command of the plugin, with the namespace and the context. */

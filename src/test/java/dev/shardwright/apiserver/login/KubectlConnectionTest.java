@@ -12,6 +12,7 @@ import dev.shardwright.cli.kubeconfig.Kubeconfig;
 import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.kubectl.ConnectionOptions;
+import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.takeover.access.ClientKubernetes;
 import dev.shardwright.cli.takeover.access.KubernetesFailure;
 import dev.shardwright.cli.takeover.objects.Kind;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -248,22 +250,109 @@ class KubectlConnectionTest {
     }
 
     @Test
-    void inAPodWithoutAKubeconfigItIsTheServiceAccount() throws IOException {
-        ProcessBuilder takeover = logins.command("", "takeover", "-n", logins.namespace());
+    void aKubectlThatCannotStartMakesOnlyThePodUnreachable() throws IOException {
+        use("token: " + logins.token("ann"));
+
+        try (KubernetesAccess access = connect()) {
+            environment.remove("PATH");
+
+            assertThatThrownBy(() -> access.ports().open(pod(), 9200))
+                    .isInstanceOf(PodPort.UnreachableException.class)
+                    .hasMessageContaining("no program kubectl");
+        }
+    }
+
+    @Test
+    void withoutKubectlANewTokenForTheSameClusterIsRead() throws IOException {
+        use("token: " + logins.token("ann"));
+        environment.remove("PATH");
+
+        try (KubernetesAccess access = connect()) {
+            assertThat(usersOf(access)).containsExactly(logins.user("ann"));
+            use("token: " + logins.token("bob"));
+            assertThat(usersOf(access)).containsExactly(logins.user("bob"));
+            logins.write("config", logins.clusterAt("localhost:" + logins.port()), "token: " + logins.token("eve"));
+            assertThat(usersOf(access)).containsExactly(logins.user("bob"));
+            Files.writeString(folder.resolve("config"), "users: [");
+            assertThat(usersOf(access)).containsExactly(logins.user("bob"));
+        }
+    }
+
+    @Test
+    void withoutKubectlItUsesTheProxyOfTheEnvironment() throws IOException {
+        logins.write(
+                "config",
+                "server: 'https://api.invalid', insecure-skip-tls-verify: true",
+                "token: " + logins.token("ann"));
+        environment.remove("PATH");
+
+        try (Tunnel proxy = new Tunnel(logins.port())) {
+            environment.put("HTTPS_PROXY", "127.0.0.1:" + proxy.port());
+            try (KubernetesAccess access = connect()) {
+                // Only the proxy may get the name of the server.
+                assertThat(access.client().getConfiguration().getHttpsProxy()).isNotNull();
+                assertThat(usersOf(access)).containsExactly(logins.user("ann"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | ''      | ''    | of-account
+            true  | ''      | given | given
+            true  | default | given | default
+            true  | own     | given | own
+            false | ''      | given | default
+            """)
+    void theNamespaceIsThatOfTheContextOrElseOfThePod(boolean inPod, String ofContext, String variable, String expected)
+            throws IOException {
+        Path file = logins.write("config", logins.cluster(), "token: " + logins.token("ann"));
+        Files.writeString(file, Files.readString(file).replace(logins.namespace(), "'" + ofContext + "'"));
+        environment.putAll(podVariables("of-account"));
+        environment.put("POD_NAMESPACE", variable);
+        if (!inPod) {
+            Files.delete(folder.resolve("token"));
+        }
+
+        assertThat(UserKubectl.of(computer(), new ConnectionOptions()).currentNamespace())
+                .isEqualTo(expected);
+        try (KubernetesAccess access = connect()) {
+            assertThat(access.namespace()).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void inAPodWithoutACurrentContextItIsTheServiceAccount(boolean hasKubeconfig) throws IOException {
+        Path file = logins.write("config", logins.cluster(), "token: " + logins.token("ann"));
+        Files.writeString(file, Files.readString(file).replace("current-context: config", ""));
+        ProcessBuilder takeover = logins.command(hasKubeconfig ? file.toString() : "", "takeover");
         takeover.command().set(0, BuiltPlugin.program().toString());
-        Path token = Files.writeString(folder.resolve("token"), logins.token("pod"));
-        takeover.environment()
-                .putAll(Map.of(
-                        "KUBERNETES_SERVICE_HOST", "127.0.0.1",
-                        "KUBERNETES_SERVICE_PORT", Integer.toString(logins.port()),
-                        // The library takes these in place of the files that a pod has.
-                        "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN", token.toString(),
-                        "KUBERNETES_CERTS_CA_FILE", logins.authority()));
+        takeover.environment().putAll(podVariables(logins.namespace()));
         long mark = server.auditLog().mark();
 
-        assertThat(Kubectl.run(takeover).output()).contains("has no running cluster");
+        assertThat(Kubectl.run(takeover).output()).contains(logins.namespace() + " has no running cluster");
 
         assertThat(server.auditLog().usersSince(mark, logins.namespace())).containsExactly(logins.user("pod"));
+    }
+
+    /** Writes the files of a service account, and returns the variables that lead to them. */
+    private Map<String, String> podVariables(String namespace) throws IOException {
+        Files.writeString(folder.resolve("namespace"), namespace + "\n");
+        Path token = Files.writeString(folder.resolve("token"), logins.token("pod"));
+        return Map.of(
+                "KUBERNETES_SERVICE_HOST", "127.0.0.1",
+                "KUBERNETES_SERVICE_PORT", Integer.toString(logins.port()),
+                "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN", token.toString(),
+                "KUBERNETES_CERTS_CA_FILE", logins.authority(),
+                // If the library configures itself by mistake, this keeps it from its default address.
+                "KUBERNETES_MASTER", "https://127.0.0.1:" + logins.port());
+    }
+
+    private Collection<String> usersOf(KubernetesAccess access) {
+        long mark = server.auditLog().mark();
+        secrets(access);
+        return server.auditLog().usersSince(mark, logins.namespace());
     }
 
     private void use(String user) {
@@ -281,10 +370,13 @@ class KubectlConnectionTest {
     }
 
     private KubernetesAccess connect(ConnectionOptions options) {
+        return new Kubeconfig(computer(), options).connect("test", new KubernetesSerialization());
+    }
+
+    private Computer computer() {
         PrintStream stream = new PrintStream(printed, true, UTF_8);
         Terminal terminal = new Terminal(InputStream.nullInputStream(), stream, stream);
-        Computer computer = new Computer(terminal, environment, folder, false, false, Computer::sleepFor);
-        return new Kubeconfig(computer, options).connect("test", new KubernetesSerialization());
+        return new Computer(terminal, environment, folder, false, false, Computer::sleepFor);
     }
 
     private static List<?> secrets(KubernetesAccess access) {
