@@ -8,11 +8,14 @@ import dev.shardwright.cluster.trial.resources.TrialPod;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.kubernetes.TrialKubelet;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a changed template gets a trial pod, and what its result does to the nodes. */
 @ExtendWith(NoOperatorLog.class)
@@ -35,7 +38,8 @@ class TrialStoriesTest {
             d.advance(MINUTE);
 
             assertThat(d.awaitStalled("TrialFailed"))
-                    .startsWith("pools master, data: unknown setting [simulated.invalid]");
+                    .startsWith("pools master, data: unknown setting [simulated.invalid]")
+                    .contains("at the risk that a node stays down");
             assertThat(nodes(d)).isEqualTo(before);
             assertThat(d.world().resource().condition("Ready", "True")).isPresent();
             assertThat(d.world().store().list(Pod.class)).noneMatch(TrialPod::is);
@@ -180,6 +184,78 @@ class TrialStoriesTest {
             d.apply(spec(POOLS));
             d.settle();
             assertThat(nodes(d)).isEqualTo(before);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {POOLS + ", data_hot: 1", "master: 1, datas: 2"})
+    void newPoolWaitsForTheTrialOfAnImageOfUnknownVersion(String pools) {
+        story(d -> {
+            List<String> before = nodes(d);
+            d.apply(spec(pools, OWN_IMAGE).replace("size: 1Gi}", NO_HOST));
+            d.awaitStalled("TrialFailed");
+            d.advance(MINUTE);
+            assertThat(nodes(d)).isEqualTo(before);
+            assertThat(d.world().resource().condition("Ready", "True")).isPresent();
+
+            d.apply(spec(pools, OWN_IMAGE));
+            d.await("new pods", world -> nodes(d).stream().noneMatch(before::contains));
+        });
+    }
+
+    @Test
+    void newPoolsAreRefusedIfNoExistingOneCanTryTheirImage() {
+        story(d -> {
+            List<String> before = nodes(d);
+            d.apply(spec("masters: 1, datas: 2", OWN_IMAGE));
+            assertThat(d.awaitStalled("TrialFailed"))
+                    .contains("First change the image of an existing pool", "search:build-42-8.19.10");
+            d.advance(MINUTE);
+            assertThat(nodes(d)).isEqualTo(before);
+
+            d.apply(spec("masters: 1, datas: 2", OWN_IMAGE + "-8.19.10"));
+            d.await("new pods", world -> nodes(d).stream().noneMatch(before::contains));
+        });
+    }
+
+    @Test
+    void newPoolOfAHibernatedClusterGetsNoImageOfUnknownVersion() {
+        story(d -> {
+            d.apply(spec(POOLS, "hibernate: true"));
+            d.await("no pods", world -> world.store().list(Pod.class).isEmpty());
+            d.apply(spec(POOLS + ", data_hot: 1", OWN_IMAGE, "hibernate: true"));
+            d.advance(MINUTE);
+            assertThat(d.world().store().list(StatefulSet.class)).hasSize(2);
+            assertThat(d.world().resource().condition("Stalled", "True")).isEmpty();
+            d.apply(spec(POOLS + ", data_hot: 1", OWN_IMAGE));
+        });
+    }
+
+    @Test
+    void newClusterAndItsLaterPoolsNeedNoTrialOfItsImage() {
+        ScriptRunner.succeeds(spec(POOLS, OWN_IMAGE, "update: {trial: Auto}"), 3, d -> {
+            d.apply(spec(POOLS + ", data_hot: 1", OWN_IMAGE));
+            d.await("the new node", world -> world.member("es-data-hot-0").isPresent());
+            assertThat(d.world().trials().created()).isZero();
+        });
+    }
+
+    @Test
+    void nodeThatIsDownGetsACorrectedImageWithTheAdvisedTag() {
+        String pool = "master+data: 1";
+        ScriptRunner.succeeds(spec(pool, "update: {trial: Auto}"), 3, d -> {
+            d.apply(spec(pool, MISTAKE, "image: search:build-41", "update: {trial: Never}"));
+            d.awaitStalled("NodesFailing");
+
+            d.apply(spec(pool, OWN_IMAGE).replace("size: 1Gi}", NO_HOST));
+            assertThat(d.awaitStalled("TrialFailed"))
+                    .contains("search:build-42-8.19.10", "make room", "at the risk of an upgrade without a snapshot")
+                    .doesNotContain("a node stays down");
+            int trials = d.world().trials().created();
+
+            d.apply(spec(pool, OWN_IMAGE + "-8.19.10"));
+            d.await("the node back", world -> world.member("es-master-data-0").isPresent());
+            assertThat(d.world().trials().created()).isEqualTo(trials);
         });
     }
 

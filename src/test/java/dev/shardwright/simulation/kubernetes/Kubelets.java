@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.kubernetes;
 
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.resources.pod.ReadinessProbe;
@@ -251,7 +252,9 @@ public final class Kubelets {
                 && !earlierRevisions.contains(pod.getMetadata().getAnnotations().get(Labels.REVISION))) {
             attributes.put(EsNode.HOST, host);
         }
-        String version = image.substring(image.lastIndexOf(':') + 1);
+        String tag = image.substring(image.lastIndexOf(':') + 1);
+        // An image whose tag is no version has that of the spec.
+        String version = ElasticVersion.parse(tag).isPresent() ? tag : pod.getMetadata().getAnnotations().get(Labels.VERSION);
         String ip = "10.0." + addresses / 250 + "." + (addresses++ % 250 + 1);
         Optional<String> refusal = config.valid() ? volume.refusal(version) : Optional.of("unknown setting");
         if (refusal.isPresent()) {

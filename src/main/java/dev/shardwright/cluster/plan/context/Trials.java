@@ -9,15 +9,21 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The trials of the changed pod templates of a cluster.
  *
  * @param all one for each pool whose running nodes would stop for a template that has not run before
  * @param obsolete the trial pods to delete, after the results were recorded
+ * @param withUnknownImage the pools, also new ones, that wait until a trial has shown the version of their image
  */
-public record Trials(List<Trial> all, List<Pod> obsolete) {
+public record Trials(List<Trial> all, List<Pod> obsolete, Set<String> withUnknownImage) {
     public static final Trials NONE = new Trials(List.of(), List.of());
+
+    public Trials(List<Trial> all, List<Pod> obsolete) {
+        this(all, obsolete, Set.of());
+    }
 
     /**
      * The trial of one pool.
@@ -87,12 +93,12 @@ public record Trials(List<Trial> all, List<Pod> obsolete) {
         return all.stream().filter(trial -> trial.state() == state).toList();
     }
 
-    /** Whether the StatefulSet of a pool keeps its pod template and gets no more nodes. */
+    /** Whether the StatefulSet of a pool keeps its pod template and gets no more nodes. A new pool gets none. */
     public boolean holds(String pool) {
         return !havePassed()
-                && all.stream()
+                && (withUnknownImage.contains(pool) || all.stream()
                         .anyMatch(trial ->
-                                trial.keepsTemplate() && trial.pool().name().equals(pool));
+                                trial.keepsTemplate() && trial.pool().name().equals(pool)));
     }
 
     /** Whether the nodes keep their secure settings. A StatefulSet that has the changed template needs the changed ones. */

@@ -33,10 +33,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides whether the changed pod template of one pool needs a trial, how far that is, and what to do next. */
 public final class TrialPlanner {
@@ -61,7 +63,7 @@ public final class TrialPlanner {
     private final TrialRecord record;
     private final Optional<Result> result;
 
-    /** The changed image, if only the trial of this pool can still show its version. */
+    /** The changed image, if only a trial can still show its version. */
     private final Optional<String> unknownImage;
 
     /** The trial pods that are still needed after this reconcile. */
@@ -87,8 +89,7 @@ public final class TrialPlanner {
                 .toList();
         this.record = set.map(TrialRecord::of).orElse(TrialRecord.EMPTY);
         this.result = record.resultOf(wanted);
-        this.unknownImage = set.flatMap(existing -> UnknownImageRule.of(
-                        cluster.getSpec(), pool, existing.getSpec().getTemplate()))
+        this.unknownImage = UnknownImageRule.of(cluster.getSpec(), pool, seen)
                 .filter(image -> !hasStarted(image, revisions));
     }
 
@@ -115,12 +116,42 @@ public final class TrialPlanner {
                 .map(pool -> new TrialPlanner(cluster, seen, pool, revisions, nodes, now))
                 .toList();
         boolean anyPoolHasSomethingToLose = planners.stream().anyMatch(TrialPlanner::hasSomethingToLose);
+        Set<String> withUnknownImage = new HashSet<>();
         for (TrialPlanner planner : planners) {
+            if (planner.set.isEmpty() && planner.unknownImage.isPresent()) {
+                if (planners.stream().anyMatch(other -> other.triesImageOf(planner))) {
+                    withUnknownImage.add(planner.pool.name());
+                } else if (!planner.hasExisted()) {
+                    withUnknownImage.add(planner.pool.name());
+                    trials.add(planner.untriable());
+                }
+                continue;
+            }
+            if (planner.unknownImage.isPresent()) {
+                withUnknownImage.add(planner.pool.name());
+            }
             (cluster.getSpec().hibernate() ? planner.whileHibernated() : planner.trial(anyPoolHasSomethingToLose))
                     .ifPresent(trials::add);
             obsolete.removeAll(planner.needed);
         }
-        return new Trials(List.copyOf(trials), List.copyOf(obsolete));
+        return new Trials(List.copyOf(trials), List.copyOf(obsolete), Set.copyOf(withUnknownImage));
+    }
+
+    /** A trial needs a StatefulSet, which stores its result. */
+    private boolean triesImageOf(TrialPlanner other) {
+        return set.isPresent() && unknownImage.equals(other.unknownImage);
+    }
+
+    /** Whether the pool has volumes. If a user has deleted its StatefulSet, nothing shows which image it had. */
+    private boolean hasExisted() {
+        return seen.claims().stream()
+                .anyMatch(claim -> Labels.label(claim, Labels.POOL).equals(Optional.of(pool.name())));
+    }
+
+    /** The refusal of a new pool whose image no existing pool gets. */
+    private Trial untriable() {
+        Message refusal = TrialMessages.untriable(unknownImage.orElseThrow(), cluster.getSpec());
+        return new Trial(pool, State.Failed, refusal, true, Optional.empty(), List.of());
     }
 
     /** The result for a cluster that has no trials now. */
@@ -343,17 +374,10 @@ public final class TrialPlanner {
                     List.of(now.plusSeconds(1)));
         }
         if (last.state() == State.Skipped && isRequired()) {
-            String required = unknownImage
-                    .map(image -> "an upgrade without a snapshot cannot be undone, and only a trial shows"
-                            + " which version of Elasticsearch " + image + " has")
-                    .orElse("spec.update.trial is Required");
-            return new Trial(
-                    pool,
-                    State.Failed,
-                    last.content().withCause(why -> required + ", but " + why),
-                    keepsTemplate(),
-                    step,
-                    List.of());
+            Message failure = unknownImage
+                    .map(image -> TrialMessages.untried(image, cluster.getSpec(), last.content()))
+                    .orElse(last.content().withCause("spec.update.trial is Required, but "::concat));
+            return new Trial(pool, State.Failed, failure, keepsTemplate(), step, List.of());
         }
         return new Trial(pool, last.state(), last.content(), keepsTemplate(), step, List.of());
     }

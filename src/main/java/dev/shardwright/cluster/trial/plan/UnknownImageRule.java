@@ -5,6 +5,8 @@ import dev.shardwright.api.NodePool;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.pod.ImageName;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,10 +17,17 @@ final class UnknownImageRule {
     private UnknownImageRule() {}
 
     /**
-     * The image that the pool would get; empty if it stays, or if its name shows the version.
-     *
-     * @param deployed the template that the StatefulSet of the pool has
+     * The image that the pool would get; empty if it stays, or if its name shows the version. A pool without a StatefulSet
+     * is compared with all others, so a new cluster has no such image.
      */
+    static Optional<String> of(ElasticClusterSpec spec, NodePool pool, Observation seen) {
+        List<StatefulSet> sets = seen.statefulSet(pool.name()).map(List::of).orElseGet(seen::statefulSets);
+        boolean isUnknown = !sets.isEmpty()
+                && sets.stream().allMatch(set -> of(spec, pool, set.getSpec().getTemplate()).isPresent());
+        return isUnknown ? ImageName.ownOf(spec, pool) : Optional.empty();
+    }
+
+    /** @param deployed the template that a StatefulSet has */
     static Optional<String> of(ElasticClusterSpec spec, NodePool pool, PodTemplateSpec deployed) {
         Optional<String> own = ImageName.ownOf(spec, pool);
         if (own.isEmpty() || !spec.version().equals(Observation.versionOf(deployed.getMetadata()))) {
