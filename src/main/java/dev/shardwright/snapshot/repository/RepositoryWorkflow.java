@@ -29,7 +29,6 @@ import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.cluster.recovery.plan.RepositoryAccess;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
-import dev.shardwright.snapshot.recovery.choice.OtherRepositories;
 import dev.shardwright.snapshot.recovery.choice.RecoveryChoiceFactory;
 import dev.shardwright.snapshot.recovery.succession.CopyRule;
 import dev.shardwright.snapshot.recovery.succession.Predecessor;
@@ -201,13 +200,12 @@ final class RepositoryWorkflow implements Workflow<SnapshotRepositoryStatus> {
         SnapshotCatalog catalog = catalog();
         RecoveryChoice choice = RecoveryChoiceFactory.of(
                         catalog,
-                        from.snapshot() != null && wanted.isReadOnly()
-                                ? OtherRepositories.NONE
-                                : memory.others.read(run.resource(), from, references, cluster),
+                        memory.others.read(run.resource(), from, references, cluster),
                         WantedSnapshot.forRecovery(from),
                         cluster.ask(api -> api.identity()),
                         run.resource().getSpec().readOnly(),
-                        recovery.isStandby())
+                        recovery.isStandby(),
+                        run.now())
                 .request(RecoveryState.request(uuid, from))
                 .failedAttempts(recovery.failedAttempts())
                 .observedGeneration(run.resource().getMetadata().getGeneration())

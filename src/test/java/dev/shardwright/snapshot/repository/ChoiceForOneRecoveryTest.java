@@ -9,6 +9,8 @@ import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeSnapshot;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +137,57 @@ class ChoiceForOneRecoveryTest {
 
         assertThat(bucket.choice(choice).snapshot()).isEqualTo(good.name);
         assertThat(bucket.point(choice).outcome()).isEqualTo(RecoveryPoint.Outcome.Restores);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BY_NAME, BY_TIME})
+    void clusterWithItsOwnBackupsOfALaterRecoveryIsNoCopy(String choice) {
+        FakeSnapshot own = bucket.inSecond(backupAfterRecovery());
+        bucket.becomeCopy();
+
+        RecoveryChoice stop = bucket.choice(choice);
+
+        assertThat(stop.snapshot()).isNull();
+        assertThat(stop.message()).contains(own.name, "set spec.restoreFrom.repositoryRef.name: second");
+        assertThat(bucket.choice(AGAIN).snapshot()).isEqualTo(good.name);
+        assertThat(bucket.point(choice).outcome()).isEqualTo(RecoveryPoint.Outcome.Stops);
+        assertThat(bucket.point(choice).action()).contains("set spec.restoreFrom.repositoryRef.name: second");
+    }
+
+    @Test
+    void wayBackFromAnUpgradeTakesItsSnapshotWhileTheNewPathIsEmptyOrCannotBeRead() {
+        backupAfterRecovery();
+        bucket.becomeCopy();
+        bucket.second("False", "ClusterRestoring");
+        assertThat(bucket.choice(BY_NAME).snapshot()).isEqualTo(good.name);
+
+        bucket.second("False", "NotVerified");
+        bucket.world.second.repositories.clear();
+        assertThat(bucket.choice(BY_NAME).snapshot()).isEqualTo(good.name);
+    }
+
+    /** A recovery before this time would not end the choice. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", BY_NAME + "\n"})
+    void timeInTheFutureStopsTheRecoveryUntilItIsCorrected(String name) {
+        Instant now = bucket.world.cluster.clock.instant();
+        FakeSnapshot wanted = name.isEmpty() ? bad : good;
+        String end = name.isEmpty() ? "2025-01-01T05:01:00Z" : "2025-01-01T01:01:00Z";
+
+        RecoveryChoice stop = bucket.choice(name + "before: '" + now.plus(Duration.ofHours(2)) + "'");
+
+        assertThat(stop.snapshot()).isNull();
+        assertThat(stop.message()).contains("in the future", wanted.name, "before: \"" + end + "\"");
+        assertThat(bucket.choice(name + "before: '" + end + "'").snapshot()).isEqualTo(wanted.name);
+        assertThat(bucket.choice(name + "before: '" + now + "'").snapshot()).isEqualTo(wanted.name);
+    }
+
+    @Test
+    void standbyAndCopyMayHaveATimeInTheFuture() {
+        String future = "before: '2999-01-01T00:00:00Z'";
+        assertThat(bucket.choice(future + "\nfollow: true").snapshot()).isEqualTo(bad.name);
+        bucket.becomeCopy();
+        assertThat(bucket.choice(future).snapshot()).isEqualTo(bad.name);
     }
 
     /** The stop for retained volumes advises this name. */

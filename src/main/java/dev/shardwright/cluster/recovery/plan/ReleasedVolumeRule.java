@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 /** Stops a recovery while a retained volume of the lost cluster can have newer data than the backup. It has no side effects. */
 public final class ReleasedVolumeRule {
     private static final int SHOWN = 3;
+    private static final String REMOVE_IF_NONE = " (remove ifNone when the cluster is ready, or it also decides after the next loss)";
 
     /**
      * The phases of a volume without a claim. It is Available once a user has freed it for a claim of its earlier name.
@@ -103,9 +104,8 @@ public final class ReleasedVolumeRule {
                                 ? "They were created after that snapshot: if only an unfinished recovery has used them, do not bind them"
                                 : "")
                 .withRemedy(decide(
-                        "To restore the snapshot, and do without the later writes",
-                        Map.of("snapshot", backup.snapshot()),
-                        "spec.restoreFrom.snapshot")));
+                        "To restore the snapshot, and do without the later writes (remove spec.restoreFrom.snapshot when the cluster is ready: it counts for one recovery)",
+                        Map.of("snapshot", backup.snapshot()))));
     }
 
     /** Why the cluster does not start empty, and the ways out; empty if it may. */
@@ -122,7 +122,7 @@ public final class ReleasedVolumeRule {
                                     + " has no snapshot, but retained volumes of this cluster can have its data",
                             ofNodes)
                     .withAdvice("If you expect snapshots, check the bucket and path")
-                    .withRemedy(decide("To start empty, and do without the data of those volumes", fields, "ifNone")));
+                    .withRemedy(decide("To start empty, and do without the data of those volumes" + REMOVE_IF_NONE, fields)));
         }
         List<PersistentVolume> shared = leftOver(volumes, true);
         if (shared.isEmpty() || repository.getSpec().fs() == null) {
@@ -138,7 +138,7 @@ public final class ReleasedVolumeRule {
                 "To recover from it, pause Argo CD or Flux, delete this new cluster, its claims and the new claim "
                         + shared.getFirst().getSpec().getClaimRef().getName()
                         + ", and bind that volume: docs/repositories.md#use-a-shared-directory-such-as-nfs",
-                decide("To start empty", fields, "ifNone")));
+                decide("To start empty" + REMOVE_IF_NONE, fields)));
     }
 
     /**
@@ -175,10 +175,10 @@ public final class ReleasedVolumeRule {
                                         + ShortList.of(otherPools, SHOWN)));
     }
 
-    private Remedy decide(String effect, Map<String, Object> fields, String decisive) {
+    private Remedy decide(String effect, Map<String, Object> fields) {
         return Remedies.patch(
                 cluster,
-                effect + " (remove " + decisive + " when the cluster is ready, or it also decides after the next loss)",
+                effect,
                 "esc",
                 Json.text(Map.of("restoreFrom", fields)));
     }

@@ -20,25 +20,29 @@ import java.util.stream.Stream;
  * another cluster than that of the snapshot was restored after this time.
  */
 public final class OneRecoveryRule {
-    /** For a copy, which is created from the same snapshot again and again. */
-    public static final OneRecoveryRule NONE = new OneRecoveryRule(List.of());
-
     /** @param at when the cluster that has taken the snapshot was restored */
     private record Recovery(Instant at, CatalogEntry snapshot) {}
 
     /** The last one first, and of each the newest snapshot first. */
     private final List<Recovery> recoveries;
 
-    private OneRecoveryRule(List<Recovery> recoveries) {
-        this.recoveries = recoveries;
+    private final OtherRepositories others;
+    private final boolean isReadOnly;
+
+    /**
+     * Finds the recoveries in the repositories to which the cluster writes. Those in a read-only one are of the original,
+     * so a copy without backups of its own can be created from the same snapshot again and again.
+     *
+     * @param isReadOnly whether the repository of the recovery is read-only
+     */
+    public static OneRecoveryRule of(SnapshotCatalog catalog, OtherRepositories others, boolean isReadOnly) {
+        return new OneRecoveryRule(catalog, others, isReadOnly);
     }
 
-    /** @param isCopy whether the repository of the recovery is read-only */
-    public static OneRecoveryRule of(SnapshotCatalog catalog, OtherRepositories others, boolean isCopy) {
-        if (isCopy) {
-            return NONE;
-        }
-        return new OneRecoveryRule(Stream.concat(Stream.of(catalog), others.catalogs().values().stream())
+    private OneRecoveryRule(SnapshotCatalog catalog, OtherRepositories others, boolean isReadOnly) {
+        this.others = others;
+        this.isReadOnly = isReadOnly;
+        this.recoveries = Stream.concat(isReadOnly ? Stream.empty() : Stream.of(catalog), others.catalogs().values().stream())
                 .flatMap(one -> one.newestFirst().stream())
                 .filter(CatalogEntry::hasData)
                 .flatMap(snapshot -> snapshot.metadata(SnapshotMetadata.RESTORED).flatMap(Timestamps::parse).stream()
@@ -46,11 +50,21 @@ public final class OneRecoveryRule {
                 .sorted(Comparator.comparing(Recovery::at)
                         .thenComparing(recovery -> recovery.snapshot.start())
                         .reversed())
-                .toList());
+                .toList();
+    }
+
+    /**
+     * The edit after which a recovery takes the newest backup.
+     *
+     * @param later a snapshot that shows the later recovery
+     */
+    public static String toNewest(WantedSnapshot wanted, CatalogEntry later, OtherRepositories others, boolean isReadOnly) {
+        Optional<String> own = isReadOnly ? others.nameOf(later) : Optional.empty();
+        return "remove " + fields(wanted) + own.map(", and set spec.restoreFrom.repositoryRef.name: "::concat).orElse("");
     }
 
     /** The fields that make a choice, for a message; at least one must be set. */
-    public static String fields(WantedSnapshot wanted) {
+    private static String fields(WantedSnapshot wanted) {
         if (wanted.name().isEmpty()) {
             return "spec.restoreFrom.before";
         }
@@ -69,10 +83,26 @@ public final class OneRecoveryRule {
                         Optional.of(last.snapshot),
                         "a choice by " + fields(wanted) + " counts for one recovery. It takes " + chosen.describe()
                                 + ", but snapshot " + last.snapshot.describe() + " is of a cluster that was restored"
-                                + " later, at " + Timestamps.text(last.at) + ". To take the newest backup, remove "
-                                + fields(wanted)
+                                + " later, at " + Timestamps.text(last.at) + ". To take the newest backup, "
+                                + toNewest(wanted, last.snapshot, others, isReadOnly)
                                 + ". To go back, and do without all later writes, set spec.restoreFrom."
                                 + edit(chosen, last)));
+    }
+
+    /**
+     * Why a recovery stops while {@code before} is in the future. Its backups would record a recovery before that time, so
+     * the choice would also count after the next loss. A copy without backups of its own records none.
+     */
+    Optional<String> inFuture(CatalogEntry chosen, WantedSnapshot wanted, Instant now) {
+        if (wanted.time().filter(now::isBefore).isEmpty() || (isReadOnly && others.catalogs().isEmpty())) {
+            return Optional.empty();
+        }
+        String edit = after(chosen)
+                .map(last -> edit(chosen, last))
+                .orElse("before: \"" + Timestamps.text(chosen.summary().end().orElse(chosen.start())) + "\"");
+        return Optional.of("spec.restoreFrom.before is in the future, so the recovery waits until "
+                + wanted.before().orElseThrow() + ". A time with Z is in UTC. Correct the time, or to take "
+                + chosen.describe() + " now, set spec.restoreFrom." + edit);
     }
 
     /** Describes a snapshot that a user can choose, with the edit if its name or its time alone would stop the recovery. */

@@ -8,6 +8,7 @@ import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
 import dev.shardwright.snapshot.verification.CarriedCounts;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -28,7 +29,8 @@ public final class RecoveryChoiceFactory {
             WantedSnapshot wanted,
             ServerIdentity server,
             boolean isCopy,
-            boolean isRefresh) {
+            boolean isRefresh,
+            Instant now) {
         RecoveryChoiceBuilder report = RecoveryChoiceBuilder.builder().snapshots(catalog.size());
         OneRecoveryRule once = OneRecoveryRule.of(catalog, others, isCopy);
         RecoveryDecision decision = RecoveryChoiceRule.choose(catalog, others, wanted, once);
@@ -36,6 +38,9 @@ public final class RecoveryChoiceFactory {
                 .flatMap(new VersionTooOldRule(catalog, wanted, server)::refusal)
                 .map(why -> why + decision.besideName())
                 .or(isRefresh ? decision::whyNoRefresh : decision::why);
+        if (stop.isEmpty() && !isRefresh) {
+            stop = decision.snapshot().flatMap(chosen -> once.inFuture(chosen, wanted, now));
+        }
         if (stop.isPresent()) {
             // The number is left out if it is 0, because the cluster would take that as permission to start empty.
             return report.snapshots(catalog.size() == 0 ? null : catalog.size()).message(stop.get());

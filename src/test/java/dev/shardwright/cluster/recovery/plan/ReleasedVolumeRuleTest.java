@@ -85,7 +85,7 @@ class ReleasedVolumeRuleTest {
                         "docs/volumes.md#use-released-volumes-again",
                         "remove spec.restoreFrom.snapshot",
                         "{\"snapshot\":\"last\"}")
-                .doesNotContain("kubectl delete")
+                .doesNotContain("kubectl delete", "also decides")
                 .doesNotContain("pool");
     }
 
