@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.fakes.FakeSnapshot;
+import dev.shardwright.snapshot.SnapshotMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,6 +100,37 @@ class OverdueStandbyTest {
         schedule(HOURLY);
         assertThat(overdueAt(50)).isNull();
         assertThat(overdueAt(52)).isNotNull();
+    }
+
+    @Test
+    void scheduleThatOnlyTheFirstSiteHasIsJudgedByItsEarlierRuns() {
+        for (int day = -8; day <= 0; day++) {
+            run(24 * day);
+        }
+        assertThat(overdueAt(1)).isNull();
+        assertThat(overdueAt(48)).isNull();
+        assertThat(overdueAt(50)).isNotNull();
+
+        schedule(HOURLY + ", suspend: true");
+        assertThat(overdueAt(51)).isNull();
+    }
+
+    @Test
+    void scheduleOfTheFirstSiteMayPauseOnWeekends() {
+        for (int day : new int[] {-14, -13, -12, -11, -10, -7, -6, -5, -4, -3}) {
+            run(24 * day);
+        }
+        assertThat(overdueAt(-71)).isNull();
+        assertThat(overdueAt(1)).isNull();
+        assertThat(overdueAt(26)).isNotNull();
+    }
+
+    @Test
+    void backupsByHandShowNoPeriod() {
+        run(-1).metadata.put(SnapshotMetadata.MANUAL, "true");
+        run(0).metadata.put(SnapshotMetadata.MANUAL, "true");
+        assertThat(overdueAt(1)).isNull();
+        assertThat(overdueAt(30 * 24)).isNull();
     }
 
     @Test

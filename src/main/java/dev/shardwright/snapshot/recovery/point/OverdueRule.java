@@ -108,20 +108,27 @@ public record OverdueRule(
 
     /**
      * Since when the backup that a standby follows is overdue; empty if it is not. A standby cannot see a snapshot in
-     * progress, so a run gets twice the time of the slowest recent one. Nor can it see why no run is expected, so only an
-     * active schedule or an SLM policy counts.
+     * progress, so a run gets twice the time of the slowest recent one. Without an active schedule, the earlier runs in
+     * the bucket show the period, unless their schedule is suspended here.
      *
      * @param slowest see {@link PastRuns#slowest}
      */
     public Optional<Instant> ofStandby(Duration slowest, Instant now) {
-        boolean expectsRuns = !renewing.isEmpty()
-                || past.series().filter(PastRuns.Series::isPolicy).isPresent();
-        if (!expectsRuns || from.snapshot() != null || from.before() != null) {
+        if (from.snapshot() != null || from.before() != null) {
             return Optional.empty();
         }
-        return afterTwoRuns(start(Timestamps.parse(renewal(now).since()).orElseThrow()))
+        Instant start = start(Timestamps.parse(renewal(now).since()).orElseThrow());
+        return (renewing.isEmpty() ? afterTwoRunsOfBucket(start) : afterTwoRuns(start))
                 .map(due -> due.plus(slowest.multipliedBy(2)))
                 .filter(now::isAfter);
+    }
+
+    private Optional<Instant> afterTwoRunsOfBucket(Instant start) {
+        boolean isSuspended = stopped().stream().anyMatch(schedule -> schedule.getSpec().suspend());
+        return past.series()
+                .filter(series -> series.isPolicy() || !isSuspended)
+                .flatMap(PastRuns.Series::longestTwoRuns)
+                .map(start::plus);
     }
 
     /**

@@ -23,7 +23,7 @@ public record PastRuns(
     private static final Duration WEEK = Duration.ofDays(7);
 
     /**
-     * The least time allowed for two runs of an SLM policy that is younger than a week: a weekend and two daily runs.
+     * The least time allowed for two runs of a series that is younger than a week: a weekend and two daily runs.
      */
     private static final Duration UNTIL_A_WEEK_IS_KNOWN = Duration.ofDays(4);
 
@@ -31,9 +31,10 @@ public record PastRuns(
      * The runs of a SnapshotSchedule or of an SLM policy.
      *
      * @param twoRuns the time in which it takes two snapshots; empty if the bucket has only one
+     * @param longestTwoRuns the longest such time, for a series that should still run, but whose schedule is not known
      * @param isRunning whether a policy may be taking a snapshot now, and has not failed twice before
      */
-    record Series(String name, boolean isPolicy, Optional<Duration> twoRuns, boolean isRunning) {}
+    record Series(String name, boolean isPolicy, Optional<Duration> twoRuns, Optional<Duration> longestTwoRuns, boolean isRunning) {}
 
     /**
      * Finds the past runs in the catalog, without a further request.
@@ -70,12 +71,17 @@ public record PastRuns(
                 .map(CatalogEntry::start)
                 .toList();
         if (last.schedule().isPresent()) {
-            return new Series(name, false, shortestTwoRuns(starts), false);
+            List<Instant> scheduled = catalog.newestFirst().stream()
+                    .filter(run -> run.series().equals(last.series()) && run.metadata(SnapshotMetadata.MANUAL).isEmpty())
+                    .map(CatalogEntry::start)
+                    .toList();
+            return new Series(name, false, shortestTwoRuns(starts), longestTwoRuns(scheduled), false);
         }
         boolean isRunning = listed.stream()
                 .anyMatch(one -> one.state().equals(Optional.of(SnapshotInfo.State.IN_PROGRESS))
                         && SnapshotMetadata.schedule(one.name()).isEmpty());
-        return new Series(name, true, longestTwoRuns(starts), isRunning && starts.indexOf(last.start()) < 2);
+        Optional<Duration> twoRuns = longestTwoRuns(starts);
+        return new Series(name, true, twoRuns, twoRuns, isRunning && starts.indexOf(last.start()) < 2);
     }
 
     /**
@@ -92,7 +98,7 @@ public record PastRuns(
     }
 
     /**
-     * The time for two runs of an SLM policy. A policy can pause at night or on weekends, so this is the longest such
+     * The time for two runs of a series. It can pause at night or on weekends, so this is the longest such
      * time in its last week.
      */
     private static Optional<Duration> longestTwoRuns(List<Instant> starts) {
