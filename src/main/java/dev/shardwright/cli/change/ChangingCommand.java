@@ -16,6 +16,7 @@ import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.Printable;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
@@ -127,7 +128,12 @@ abstract class ChangingCommand extends KubectlCommand {
      * @param earlier see {@link ResultWait#until}
      */
     final StoredResource waitFor(ResourceName id, Predicate<StoredResource> isDone, Optional<StoredResource> earlier) {
-        return new ResultWait(kubectl, id).until(isDone, ChangingCommand::work, earlier);
+        return new ResultWait(kubectl, id, harmless()).until(isDone, ChangingCommand::work, earlier);
+    }
+
+    /** The reasons of Stalled that do not hold this command. */
+    Set<ConditionReason> harmless() {
+        return Set.of();
     }
 
     /** What the operator does now. Only a cluster has a list of its work. */

@@ -2,6 +2,7 @@ package dev.shardwright.cli.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -13,6 +14,7 @@ import dev.shardwright.cli.terminal.Computer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -73,6 +75,11 @@ public final class RestartCommand extends ChangingCommand {
                 computer.print("This problem can hold the restart: " + kubectl.message(before, "Stalled"));
             }
         }
+    }
+
+    @Override
+    Set<ConditionReason> harmless() {
+        return Set.of(ConditionReason.BackupOverdue);
     }
 
     private static List<String> field(StoredResource resource) {

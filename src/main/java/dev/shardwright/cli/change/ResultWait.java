@@ -1,5 +1,6 @@
 package dev.shardwright.cli.change;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cli.kubectl.KubectlFailure;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -7,19 +8,22 @@ import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reads a resource once a second, and prints its progress, until the result is there. It fails if the resource, or what it waits
  * for, needs a person.
  *
  * @param remains whole sentences that say what becomes of the request after such a failure
+ * @param harmless the reasons of Stalled that do not hold the result
  */
-public record ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
+public record ResultWait(UserKubectl kubectl, ResourceName id, String remains, Set<ConditionReason> harmless) {
     /**
      * How long a wait tolerates a problem that the change may cure, after the last progress. The operator replaces a node
      * that hangs after 45 seconds, and a pod can need as long to stop.
@@ -27,8 +31,12 @@ public record ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
     private static final int SECONDS_FOR_CURE = 120;
 
     /** A wait for a change of a spec. */
-    public ResultWait(UserKubectl kubectl, ResourceName id) {
-        this(kubectl, id, "The request stays, and takes effect when the cause is corrected.");
+    public ResultWait(UserKubectl kubectl, ResourceName id, Set<ConditionReason> harmless) {
+        this(kubectl, id, "The request stays, and takes effect when the cause is corrected.", harmless);
+    }
+
+    public ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
+        this(kubectl, id, remains, Set.of());
     }
 
     /**
@@ -68,8 +76,7 @@ public record ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
                 if (steps.add(step)) {
                     uncured = 0;
                 }
-                if (now.isTrue("Stalled")
-                        && (!now.reason("Stalled").equals(knownProblem) || ++uncured > SECONDS_FOR_CURE)) {
+                if (isHeld(now) && (!now.reason("Stalled").equals(knownProblem) || ++uncured > SECONDS_FOR_CURE)) {
                     throw failure(NeededAction.ofStalled(kubectl, now));
                 }
                 watch.show(step, kubectl.computer()::print);
@@ -85,6 +92,20 @@ public record ResultWait(UserKubectl kubectl, ResourceName id, String remains) {
             }
             kubectl.computer().sleep().accept(OperatorWatch.POLL);
         }
+    }
+
+    /** Stalled has only the reason of the first finding, so a harmless one must not hide the others. */
+    private boolean isHeld(StoredResource now) {
+        if (!now.isTrue("Stalled")) {
+            return false;
+        }
+        if (harmless.stream().noneMatch(reason -> reason.name().equals(now.reason("Stalled")))) {
+            return true;
+        }
+        List<String> found = now.json().at("/status/findings").findValuesAsText("reason");
+        return Stream.of(ConditionReason.values())
+                .filter(reason -> found.contains(reason.name()) && !harmless.contains(reason))
+                .anyMatch(reason -> reason.status().equals("True"));
     }
 
     private CommandFailure failure(NeededAction action) {

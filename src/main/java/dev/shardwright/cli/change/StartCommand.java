@@ -1,9 +1,11 @@
 package dev.shardwright.cli.change;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.terminal.Computer;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 
 /** The command {@code start}. */
@@ -31,6 +33,14 @@ public final class StartCommand extends ChangingCommand {
         Optional<StoredResource> earlier = before.hibernates() ? Optional.of(before) : Optional.empty();
         StoredResource after = waitFor(before.id(), this::hasStarted, earlier);
         computer.print(before.id() + " is " + upState(after) + ".");
+        if (after.isTrue("Stalled")) {
+            computer.print("It still needs your action: " + kubectl.message(after, "Stalled"));
+        }
+    }
+
+    @Override
+    Set<ConditionReason> harmless() {
+        return Set.of(ConditionReason.TrialFailed, ConditionReason.BackupOverdue);
     }
 
     private boolean hasStarted(StoredResource now) {

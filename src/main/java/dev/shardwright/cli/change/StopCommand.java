@@ -1,9 +1,11 @@
 package dev.shardwright.cli.change;
 
+import dev.shardwright.api.ConditionReason;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.terminal.Computer;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 
 /** The command {@code stop}. */
@@ -32,6 +34,11 @@ public final class StopCommand extends ChangingCommand {
         waitFor(before.id(), this::hasStopped, Optional.of(before));
         computer.print(before.id() + " is stopped, and its volumes are kept. To start it: "
                 + kubectl.advised("start", before.id().name()));
+    }
+
+    @Override
+    Set<ConditionReason> harmless() {
+        return Set.of(ConditionReason.TrialFailed, ConditionReason.BackupOverdue);
     }
 
     private boolean hasStopped(StoredResource now) {

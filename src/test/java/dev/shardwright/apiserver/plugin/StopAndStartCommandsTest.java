@@ -105,6 +105,35 @@ class StopAndStartCommandsTest {
                 "a claim is deleted\nThe request stays, and takes effect when the cause is corrected.\nWhat to do: kubectl shardwright why es -n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"TrialFailed", "BackupOverdue"})
+    void aProblemThatDoesNotHoldTheStartDoesNotEndTheWaiting(String reason) {
+        cluster("hibernate: true, ", STOPPED);
+        String stalled = "Stalled True " + reason + " something waits";
+        user.operatorWrites(
+                "esc/es",
+                conditions("Ready False NodesMissing 0 of 3 nodes", stalled) + ", findings: [{reason: " + reason
+                        + "}, {reason: ActionRecommended}]",
+                conditions("Ready True AllNodesReady all nodes", stalled));
+
+        Kubectl start = user.run("start", "es");
+
+        assertThat(start.output()).contains("es is ready.", "something waits");
+        assertThat(start.exitCode()).isZero();
+    }
+
+    @Test
+    void aFailedTrialDoesNotHideAProblemThatHoldsTheStart() {
+        cluster("hibernate: true, ", STOPPED);
+        user.operatorWrites(
+                "esc/es",
+                conditions("Stalled True TrialFailed no room")
+                        + ", findings: [{reason: TrialFailed}, {reason: NodesFailing}]",
+                READY);
+
+        assertFails(user.run("start", "es"), "needs your action");
+    }
+
     @Test
     void aBrokenClusterCanBeStopped() {
         cluster("", BROKEN);

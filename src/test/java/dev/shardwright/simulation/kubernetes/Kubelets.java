@@ -254,7 +254,9 @@ public final class Kubelets {
         }
         String tag = image.substring(image.lastIndexOf(':') + 1);
         // An image whose tag is no version has that of the spec.
-        String version = ElasticVersion.parse(tag).isPresent() ? tag : pod.getMetadata().getAnnotations().get(Labels.VERSION);
+        String version = ElasticVersion.parse(tag).isPresent()
+                ? tag
+                : pod.getMetadata().getAnnotations().get(Labels.VERSION);
         String ip = "10.0." + addresses / 250 + "." + (addresses++ % 250 + 1);
         Optional<String> refusal = config.valid() ? volume.refusal(version) : Optional.of("unknown setting");
         if (refusal.isPresent()) {

@@ -96,9 +96,10 @@ public record Trials(List<Trial> all, List<Pod> obsolete, Set<String> withUnknow
     /** Whether the StatefulSet of a pool keeps its pod template and gets no more nodes. A new pool gets none. */
     public boolean holds(String pool) {
         return !havePassed()
-                && (withUnknownImage.contains(pool) || all.stream()
-                        .anyMatch(trial ->
-                                trial.keepsTemplate() && trial.pool().name().equals(pool)));
+                && (withUnknownImage.contains(pool)
+                        || all.stream()
+                                .anyMatch(trial -> trial.keepsTemplate()
+                                        && trial.pool().name().equals(pool)));
     }
 
     /** Whether the nodes keep their secure settings. A StatefulSet that has the changed template needs the changed ones. */

@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
 /** Stops a recovery while a retained volume of the lost cluster can have newer data than the backup. It has no side effects. */
 public final class ReleasedVolumeRule {
     private static final int SHOWN = 3;
-    private static final String REMOVE_IF_NONE = " (remove ifNone when the cluster is ready, or it also decides after the next loss)";
+    private static final String REMOVE_IF_NONE =
+            " (remove ifNone when the cluster is ready, or it also decides after the next loss)";
 
     /**
      * The phases of a volume without a claim. It is Available once a user has freed it for a claim of its earlier name.
@@ -122,7 +123,8 @@ public final class ReleasedVolumeRule {
                                     + " has no snapshot, but retained volumes of this cluster can have its data",
                             ofNodes)
                     .withAdvice("If you expect snapshots, check the bucket and path")
-                    .withRemedy(decide("To start empty, and do without the data of those volumes" + REMOVE_IF_NONE, fields)));
+                    .withRemedy(decide(
+                            "To start empty, and do without the data of those volumes" + REMOVE_IF_NONE, fields)));
         }
         List<PersistentVolume> shared = leftOver(volumes, true);
         if (shared.isEmpty() || repository.getSpec().fs() == null) {
@@ -176,11 +178,7 @@ public final class ReleasedVolumeRule {
     }
 
     private Remedy decide(String effect, Map<String, Object> fields) {
-        return Remedies.patch(
-                cluster,
-                effect,
-                "esc",
-                Json.text(Map.of("restoreFrom", fields)));
+        return Remedies.patch(cluster, effect, "esc", Json.text(Map.of("restoreFrom", fields)));
     }
 
     private static String describe(PersistentVolume volume) {

@@ -45,8 +45,11 @@ public final class TrialMessages {
         return causes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        ConditionReason.TrialFailed, Message.join("; ", causes).withAdvice(CONSEQUENCE)
-                                .withAdvice("To go on without it, at the risk " + risk + ", set spec.update.trial: Never")));
+                        ConditionReason.TrialFailed,
+                        Message.join("; ", causes)
+                                .withAdvice(CONSEQUENCE)
+                                .withAdvice("To go on without it, at the risk " + risk
+                                        + ", set spec.update.trial: Never")));
     }
 
     /** Why an image of unknown version waits although its trial was only skipped. */
@@ -70,7 +73,8 @@ public final class TrialMessages {
 
     private static String showVersion(String image, ElasticClusterSpec spec) {
         ImageName name = ImageName.of(image);
-        return "If the image has Elasticsearch " + spec.version() + ", you can instead use a tag that shows this, such as "
+        return "If the image has Elasticsearch " + spec.version()
+                + ", you can instead use a tag that shows this, such as "
                 + name.repository() + ":" + (name.tag().isEmpty() ? "" : name.tag() + "-") + spec.version()
                 + ". If it has a later version, set spec.version to that";
     }

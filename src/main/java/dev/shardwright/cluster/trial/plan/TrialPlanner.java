@@ -89,8 +89,8 @@ public final class TrialPlanner {
                 .toList();
         this.record = set.map(TrialRecord::of).orElse(TrialRecord.EMPTY);
         this.result = record.resultOf(wanted);
-        this.unknownImage = UnknownImageRule.of(cluster.getSpec(), pool, seen)
-                .filter(image -> !hasStarted(image, revisions));
+        this.unknownImage =
+                UnknownImageRule.of(cluster.getSpec(), pool, seen).filter(image -> !hasStarted(image, revisions));
     }
 
     /** Whether a pool has started with its wanted template, and that has this image. One trial shows the version for all. */

@@ -23,7 +23,8 @@ final class UnknownImageRule {
     static Optional<String> of(ElasticClusterSpec spec, NodePool pool, Observation seen) {
         List<StatefulSet> sets = seen.statefulSet(pool.name()).map(List::of).orElseGet(seen::statefulSets);
         boolean isUnknown = !sets.isEmpty()
-                && sets.stream().allMatch(set -> of(spec, pool, set.getSpec().getTemplate()).isPresent());
+                && sets.stream().allMatch(set -> of(spec, pool, set.getSpec().getTemplate())
+                        .isPresent());
         return isUnknown ? ImageName.ownOf(spec, pool) : Optional.empty();
     }
 

@@ -42,7 +42,8 @@ public final class OneRecoveryRule {
     private OneRecoveryRule(SnapshotCatalog catalog, OtherRepositories others, boolean isReadOnly) {
         this.others = others;
         this.isReadOnly = isReadOnly;
-        this.recoveries = Stream.concat(isReadOnly ? Stream.empty() : Stream.of(catalog), others.catalogs().values().stream())
+        this.recoveries = Stream.concat(
+                        isReadOnly ? Stream.empty() : Stream.of(catalog), others.catalogs().values().stream())
                 .flatMap(one -> one.newestFirst().stream())
                 .filter(CatalogEntry::hasData)
                 .flatMap(snapshot -> snapshot.metadata(SnapshotMetadata.RESTORED).flatMap(Timestamps::parse).stream()
@@ -58,9 +59,12 @@ public final class OneRecoveryRule {
      *
      * @param later a snapshot that shows the later recovery
      */
-    public static String toNewest(WantedSnapshot wanted, CatalogEntry later, OtherRepositories others, boolean isReadOnly) {
+    public static String toNewest(
+            WantedSnapshot wanted, CatalogEntry later, OtherRepositories others, boolean isReadOnly) {
         Optional<String> own = isReadOnly ? others.nameOf(later) : Optional.empty();
-        return "remove " + fields(wanted) + own.map(", and set spec.restoreFrom.repositoryRef.name: "::concat).orElse("");
+        return "remove " + fields(wanted)
+                + own.map(", and set spec.restoreFrom.repositoryRef.name: "::concat)
+                        .orElse("");
     }
 
     /** The fields that make a choice, for a message; at least one must be set. */
@@ -94,7 +98,8 @@ public final class OneRecoveryRule {
      * the choice would also count after the next loss. A copy without backups of its own records none.
      */
     Optional<String> inFuture(CatalogEntry chosen, WantedSnapshot wanted, Instant now) {
-        if (wanted.time().filter(now::isBefore).isEmpty() || (isReadOnly && others.catalogs().isEmpty())) {
+        if (wanted.time().filter(now::isBefore).isEmpty()
+                || (isReadOnly && others.catalogs().isEmpty())) {
             return Optional.empty();
         }
         String edit = after(chosen)

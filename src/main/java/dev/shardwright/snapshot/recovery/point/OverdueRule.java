@@ -124,7 +124,8 @@ public record OverdueRule(
     }
 
     private Optional<Instant> afterTwoRunsOfBucket(Instant start) {
-        boolean isSuspended = stopped().stream().anyMatch(schedule -> schedule.getSpec().suspend());
+        boolean isSuspended =
+                stopped().stream().anyMatch(schedule -> schedule.getSpec().suspend());
         return past.series()
                 .filter(series -> series.isPolicy() || !isSuspended)
                 .flatMap(PastRuns.Series::longestTwoRuns)

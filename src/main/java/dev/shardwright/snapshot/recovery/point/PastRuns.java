@@ -34,7 +34,12 @@ public record PastRuns(
      * @param longestTwoRuns the longest such time, for a series that should still run, but whose schedule is not known
      * @param isRunning whether a policy may be taking a snapshot now, and has not failed twice before
      */
-    record Series(String name, boolean isPolicy, Optional<Duration> twoRuns, Optional<Duration> longestTwoRuns, boolean isRunning) {}
+    record Series(
+            String name,
+            boolean isPolicy,
+            Optional<Duration> twoRuns,
+            Optional<Duration> longestTwoRuns,
+            boolean isRunning) {}
 
     /**
      * Finds the past runs in the catalog, without a further request.
@@ -72,7 +77,8 @@ public record PastRuns(
                 .toList();
         if (last.schedule().isPresent()) {
             List<Instant> scheduled = catalog.newestFirst().stream()
-                    .filter(run -> run.series().equals(last.series()) && run.metadata(SnapshotMetadata.MANUAL).isEmpty())
+                    .filter(run -> run.series().equals(last.series())
+                            && run.metadata(SnapshotMetadata.MANUAL).isEmpty())
                     .map(CatalogEntry::start)
                     .toList();
             return new Series(name, false, shortestTwoRuns(starts), longestTwoRuns(scheduled), false);

@@ -70,7 +70,8 @@ record StopAdvice(
                 Message.of(
                         "SnapshotRepository " + next.repository() + " has no backup that fits: " + withoutBackup(stop));
             case CHOICE_OF_EARLIER_RECOVERY ->
-                Message.of("A choice counts for one recovery: " + OneRecoveryRule.toNewest(wanted, stop.other().orElseThrow(), others, isCopy));
+                Message.of("A choice counts for one recovery: "
+                        + OneRecoveryRule.toNewest(wanted, stop.other().orElseThrow(), others, isCopy));
             case UNREADABLE_SNAPSHOT ->
                 Message.of(
                         "A newer snapshot cannot be read: take a Snapshot, and see docs/repositories.md#damaged-backups");
