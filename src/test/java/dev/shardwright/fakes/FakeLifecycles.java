@@ -5,6 +5,7 @@ import static dev.shardwright.fakes.FakeElasticsearch.refused;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -60,8 +61,9 @@ public interface FakeLifecycles extends IndexApi, LifecycleApi {
     }
 
     @Override
-    default Reply<Outcome<Boolean>> areSnapshotPoliciesRunning() {
-        return accepted(cluster().runsSnapshotPolicies);
+    default Reply<Boolean> isStopped(HandoverStatus.Policies policies) {
+        return Reply.answer(
+                policies == HandoverStatus.Policies.ILM ? !cluster().runsPolicies : !cluster().runsSnapshotPolicies);
     }
 
     @Override

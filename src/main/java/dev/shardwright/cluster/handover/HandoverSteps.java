@@ -9,7 +9,6 @@ import dev.shardwright.api.HandoverStatus.Policies;
 import dev.shardwright.api.HandoverStatus.Stage;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
@@ -95,16 +94,10 @@ record HandoverSteps(
                     "the cluster already has the setting " + foreign.get() + ". Remove it first");
         }
         List<Policies> running = Stream.of(Policies.values())
-                .filter(policies -> !isStopped(policies))
+                .filter(policies -> !cluster.ask(api -> api.isStopped(policies)))
                 .toList();
         return HandoverProgress.at(
                 Stage.Saving, status.toBuilder().stopped(running).build(), "blocking writes");
-    }
-
-    /** A server without the module refuses the question, and ignores the stop and the start. */
-    private boolean isStopped(Policies policies) {
-        return cluster.ask(policies == Policies.ILM ? DataApi::arePoliciesRunning : DataApi::areSnapshotPoliciesRunning)
-                .equals(new Outcome.Accepted<>(false));
     }
 
     /** Sets the block, and names the last backup when no write runs. ILM and SLM cannot be stopped under the block. */

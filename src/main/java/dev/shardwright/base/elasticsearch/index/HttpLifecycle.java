@@ -6,6 +6,7 @@ import co.elastic.clients.elasticsearch.indices.RolloverRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Outcome.Accepted;
@@ -140,10 +141,13 @@ public interface HttpLifecycle extends LifecycleApi {
                 .refusable());
     }
 
+    /** A server without the module answers 400 or 405. */
     @Override
-    default Reply<Outcome<Boolean>> areSnapshotPoliciesRunning() {
-        return client().ask(Request.get("/_slm/status", LifecycleJson.Mode.class, LifecycleJson.Mode::isRunning)
-                .refusable());
+    default Reply<Boolean> isStopped(HandoverStatus.Policies policies) {
+        String path = policies == HandoverStatus.Policies.ILM ? "/_ilm/status" : "/_slm/status";
+        return client().ask(Request.get(path, LifecycleJson.Mode.class, mode -> !mode.isRunning())
+                .accepting(error ->
+                        error.status() == 400 || error.status() == 405 ? Optional.of(false) : Optional.empty()));
     }
 
     @Override

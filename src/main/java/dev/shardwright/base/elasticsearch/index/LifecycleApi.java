@@ -1,5 +1,6 @@
 package dev.shardwright.base.elasticsearch.index;
 
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
@@ -54,8 +55,8 @@ public interface LifecycleApi {
     /** Whether ILM runs. It does not while it is stopping. */
     Reply<Outcome<Boolean>> arePoliciesRunning();
 
-    /** Whether SLM runs. It does not while it is stopping. */
-    Reply<Outcome<Boolean>> areSnapshotPoliciesRunning();
+    /** Whether a user has stopped ILM or SLM. Nobody has on a server that lacks it. */
+    Reply<Boolean> isStopped(HandoverStatus.Policies policies);
 
     /** Adds an index to a data stream, and takes another one out in the same step. */
     Reply<Outcome<Done>> addBackingIndex(String stream, String index, Optional<String> replaced);
