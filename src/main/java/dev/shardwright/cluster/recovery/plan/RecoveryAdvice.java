@@ -97,8 +97,8 @@ public final class RecoveryAdvice {
         }
         boolean isOne = policies.size() == 1 && !policies.contains("<name>");
         return (isOne
-                        ? "Run  its policy again (POST /_enrich/policy/" + policies.getFirst() + "/_execute)"
-                        : "Run  each enrich policy again (POST /_enrich/policy/<name>/_execute)")
+                        ? "Run its policy again (POST /_enrich/policy/" + policies.getFirst() + "/_execute)"
+                        : "Run each enrich policy again (POST /_enrich/policy/<name>/_execute)")
                 + ", and then restart the nodes with spec.update.restartTrigger. ";
     }
 
