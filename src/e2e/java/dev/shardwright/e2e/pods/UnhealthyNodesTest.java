@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +33,7 @@ class UnhealthyNodesTest {
     private static final ClusterManifest SINGLE = ClusterManifest.load("single").withoutOwnIndices();
     private static final String EARLIER_PROBE =
             "{spec: {containers: [{name: elasticsearch, readinessProbe: {tcpSocket: {port: 9399}}}]}}";
+    private static final Pattern COMMAND = Pattern.compile("kubectl .*? -n [a-z0-9-]+");
     private static final String FIRST = "single-node-0";
     private static final String INDEX = "books";
     private static final int DOCUMENTS = 200;
@@ -160,8 +163,10 @@ class UnhealthyNodesTest {
     }
 
     private static void followAdvice(Cluster cluster, String node) {
-        String command = cluster.condition("Stalled").orElseThrow().getMessage().split("`", -1)[1];
-        cure(cluster, node, command.split(" ", -1));
+        String message = cluster.condition("Stalled").orElseThrow().getMessage();
+        Matcher command = COMMAND.matcher(message);
+        assertThat(command.find()).as(message).isTrue();
+        cure(cluster, node, command.group().split(" ", -1));
     }
 
     private static void requestRestart(Cluster cluster) {
