@@ -18,6 +18,11 @@ record Team(Installation shop, Mistakes mistakes, BlockedUpgrade upgrade) {
     private static final Pattern TWO_SNAPSHOTS = Pattern.compile("^True RecoveryBlocked.*"
             + "(?:a newer snapshot has data\\. The backup is|plainly the best one\\. \\(1\\)) ([a-z0-9-]+)");
 
+    /** A snapshot from before the last recovery also needs the time of that recovery. */
+    private static final Pattern BEFORE_LAST_RECOVERY =
+            Pattern.compile("^True RecoveryBlocked.*counts for one recovery.*"
+                    + "set spec\\.restoreFrom\\.snapshot: [a-z0-9-]+ and before: (\"[^\"]+\")");
+
     /** Returns what is still open. */
     List<String> followStatus() {
         JsonNode cluster = shop.api().cluster();
@@ -46,7 +51,10 @@ record Team(Installation shop, Mistakes mistakes, BlockedUpgrade upgrade) {
     /** Faults can leave several partial runs after the newest complete one, and only the last of them is no stop. */
     private List<String> chooseSnapshot(JsonNode cluster) {
         Matcher advice = TWO_SNAPSHOTS.matcher(Api.condition(cluster, "Stalled"));
-        if (advice.find()) {
+        Matcher time = BEFORE_LAST_RECOVERY.matcher(Api.condition(cluster, "Stalled"));
+        if (time.find()) {
+            shop.git().change(manifest -> manifest.put("/restoreFrom/before", time.group(1)));
+        } else if (advice.find()) {
             shop.git().change(manifest -> manifest.put("/restoreFrom/snapshot", advice.group(1)));
             shop.history().count("recoveries that asked for a choice", 1);
         } else if (cluster.at("/spec/restoreFrom/snapshot").isMissingNode()) {
