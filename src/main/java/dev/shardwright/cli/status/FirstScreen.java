@@ -236,11 +236,10 @@ final class FirstScreen {
 
     /** Whether the verdict is about this message. The command why shows it with its remedies. */
     private boolean isSaid(String text) {
-        String whole = status.verdict() == null
-                ? ""
-                : Printable.message(status.verdict().message());
-        return text.equals(whole)
-                || Printable.message(verdict.cause() + verdict.last()).contains(text);
+        Verdict stored = status.verdict();
+        return text.isEmpty()
+                || (stored != null
+                        && text.equals(Printable.message(stored.message() == null ? stored.cause() : stored.message())));
     }
 
     private void factUnlessSaid(String label, String value) {

@@ -8,9 +8,7 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.Verdict;
-import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
-import dev.shardwright.base.util.ShortText;
 import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
@@ -192,9 +190,7 @@ final class ResourceExplanation {
             if (reasons.add(problem.getReason())) {
                 addUnlessEmpty(
                         title(problem),
-                        isSummary(problem)
-                                ? ""
-                                : printed.take(shown(withoutFindings(resource.message(problem.getType())))),
+                        isSummary(problem) ? "" : printed.take(kubectl.message(resource, problem.getType())),
                         isBlocked && CONSEQUENCES.contains(problem.getType())
                                 ? ""
                                 : toDo(problem.getType(), problem.getReason()));
@@ -211,17 +207,6 @@ final class ResourceExplanation {
                 cluster.findings().stream().anyMatch(finding -> "ShardsNotAllocated".equals(finding.reason()));
             default -> hasCause && problem.getType().equals("Ready");
         };
-    }
-
-    /** The condition of a red cluster begins with the whole finding about its missing nodes, and then names the shard. */
-    private String withoutFindings(String message) {
-        String rest = message;
-        for (FindingStatus finding : cluster.findings()) {
-            String cause = Message.stored(Printable.message(finding.message()), cluster.remedies())
-                    .cause();
-            rest = cause.isEmpty() ? rest : rest.replace(ShortText.clause(cause) + "; ", "");
-        }
-        return rest;
     }
 
     private String toDo(String condition, String reason) {

@@ -43,6 +43,7 @@ class StatusCommandTest {
                 verdict:
                   state: NeedsAction
                   cause: "essched/nightly never runs: a field is missing"
+                  message: a field is missing
                   command: kubectl shardwright why essched/nightly -n shop
                   problems:
                   - {resource: essched/nightly, reason: InvalidSpec, message: a field is missing}

@@ -136,7 +136,10 @@ class WhyCommandTest {
                         + log,
                 "Stalled True NodesFailing " + finding);
 
-        assertThat(why("es")).containsOnlyOnce("too old").contains("red: no node has logs[0]");
+        assertThat(why("es"))
+                .startsWith("es: Unavailable: " + finding + "\n")
+                .containsOnlyOnce("\n    es-node-0: the index is too old; red: no node has logs[0]. To see its log: " + log)
+                .containsOnlyOnce(finding);
     }
 
     @Test
