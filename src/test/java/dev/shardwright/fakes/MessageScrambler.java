@@ -38,12 +38,14 @@ public final class MessageScrambler {
     }
 
     static JsonNode tree(Object value) {
-        return visit(JSON.convertValue(value, JsonNode.class), false);
+        JsonNode tree = JSON.convertValue(value, JsonNode.class);
+        // In a status, remedies repeat the commands of its messages. In a mark or an annotation, they stay as values.
+        tree.findParents("remedies").forEach(parent -> ((ObjectNode) parent).remove("remedies"));
+        return visit(tree, false);
     }
 
     private static JsonNode visit(JsonNode node, boolean isMessage) {
         if (node instanceof ObjectNode object) {
-            object.remove("remedies"); // They are made from the messages for each write, and never read.
             object.properties()
                     .forEach(field ->
                             field.setValue(visit(field.getValue(), isMessage || MESSAGES.contains(field.getKey()))));

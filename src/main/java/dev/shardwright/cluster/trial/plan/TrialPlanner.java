@@ -315,7 +315,7 @@ public final class TrialPlanner {
         Result found = new Result(
                 wanted,
                 verdict.state(),
-                verdict.message(),
+                verdict.content().withoutRemedies().text(),
                 verdict.content().remedies(),
                 Timestamps.text(now),
                 pod.getMetadata().getUid(),

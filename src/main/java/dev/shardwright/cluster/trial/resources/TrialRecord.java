@@ -35,8 +35,8 @@ public record TrialRecord(List<String> started, Result last) {
     /**
      * The result of a trial.
      *
-     * @param message empty if no trial pod was needed
-     * @param remedies those that the message names
+     * @param message the cause and the advice, without the remedies; empty if no trial pod was needed
+     * @param remedies the commands that follow the message
      * @param at when the result was found
      * @param pod the UID of the trial pod; empty if Kubernetes would refuse the nodes, or if there was none
      * @param inputs the value of {@link Labels#TRIAL_INPUTS} on that pod
@@ -76,7 +76,7 @@ public record TrialRecord(List<String> started, Result last) {
         }
 
         public Message content() {
-            return Message.stored(message, remedies);
+            return new Message(message, "", remedies);
         }
 
         public Instant time() {
@@ -169,15 +169,16 @@ public record TrialRecord(List<String> started, Result last) {
         if (doubt.isEmpty()) {
             return new TrialRecord(started, last.confirmed(last.at));
         }
+        boolean quotesError = last.failure.ofConfiguration && !last.failure.error.isEmpty();
         String message = "the trial cannot judge the change, because " + doubt.get() + ". In the trial pod: "
-                + (last.failure.ofConfiguration && !last.failure.error.isEmpty() ? last.failure.error : last.message);
+                + (quotesError ? last.failure.error : last.message);
         return new TrialRecord(
                 started,
                 new Result(
                         last.revision,
                         State.Skipped,
                         message,
-                        last.remedies,
+                        quotesError ? List.of() : last.remedies,
                         last.at,
                         last.pod,
                         last.inputs,
