@@ -66,12 +66,17 @@ public record NewClusterRule(ElasticCluster cluster, Optional<String> uuid, List
         return Message.of(
                 "this cluster is new, and SnapshotRepository " + name + " has " + found.message()
                         + ". So the Services stay closed",
-                "To serve without that data, give the repository another path, or set readOnly: true in it, as a copy for staging needs",
                 Remedies.patch(
                         cluster,
                         "To get that data back",
                         "esc",
                         "{\"restoreFrom\":{\"repositoryRef\":{\"name\":\"" + name + "\"}}}"),
+                Remedies.patch(
+                        repository,
+                        "To serve without that data, give the repository another path. Or set readOnly: true in it, as a"
+                                + " copy for staging needs, so that this cluster writes no backup there",
+                        "esrepo",
+                        "{\"readOnly\":true}"),
                 Remedies.patch(
                         repository,
                         "Only if that cluster is gone for good, and this one is to start without its data and write in its place",
