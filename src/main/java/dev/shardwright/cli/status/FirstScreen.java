@@ -239,7 +239,8 @@ final class FirstScreen {
         Verdict stored = status.verdict();
         return text.isEmpty()
                 || (stored != null
-                        && text.equals(Printable.message(stored.message() == null ? stored.cause() : stored.message())));
+                        && text.equals(
+                                Printable.message(stored.message() == null ? stored.cause() : stored.message())));
     }
 
     private void factUnlessSaid(String label, String value) {

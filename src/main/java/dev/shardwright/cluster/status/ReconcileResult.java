@@ -19,6 +19,7 @@ import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.RunningNode;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
+import dev.shardwright.cluster.plan.Membership;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.bootstrap.BootstrapView;

@@ -138,7 +138,8 @@ class WhyCommandTest {
 
         assertThat(why("es"))
                 .startsWith("es: Unavailable: " + finding + "\n")
-                .containsOnlyOnce("\n    es-node-0: the index is too old; red: no node has logs[0]. To see its log: " + log)
+                .containsOnlyOnce(
+                        "\n    es-node-0: the index is too old; red: no node has logs[0]. To see its log: " + log)
                 .containsOnlyOnce(finding);
     }
 

@@ -1,10 +1,9 @@
-package dev.shardwright.cluster.status;
+package dev.shardwright.cluster.plan;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.observation.NodeCondition.State;
-import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import java.util.List;
@@ -12,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which of the nodes that the spec asks for are in the cluster. */
-record Membership(ElasticCluster cluster, Plan plan) {
+public record Membership(ElasticCluster cluster, Plan plan) {
     /** The nodes in the spec that are not members of the cluster. An additional one that is held back is not missing. */
-    List<NodePlan> missing() {
+    public List<NodePlan> missing() {
         return plan.nodes().stream()
                 .filter(Membership::isWanted)
                 .filter(n -> n.state() != State.Member)
@@ -26,7 +25,7 @@ record Membership(ElasticCluster cluster, Plan plan) {
     }
 
     /** The missing nodes, and former members that are to be removed but have not ended yet. Their volumes can have shards. */
-    List<NodePlan> away() {
+    public List<NodePlan> away() {
         Stream<NodePlan> unwanted = plan.nodes().stream()
                 .filter(n -> !isWanted(n) && n.view().hasBeenMember())
                 .filter(n -> n.state() != State.Member && n.view().member().isEmpty())
@@ -35,19 +34,19 @@ record Membership(ElasticCluster cluster, Plan plan) {
     }
 
     /** How many nodes in the spec are members of the cluster. */
-    long members() {
+    public long members() {
         return plan.nodes().stream()
                 .filter(Membership::isWanted)
                 .filter(n -> n.state() == State.Member)
                 .count();
     }
 
-    int wanted() {
+    public int wanted() {
         return cluster.getSpec().totalReplicas();
     }
 
     /** Whether the Service for clients has a node to send requests to. */
-    boolean hasNodeForClients() {
+    public boolean hasNodeForClients() {
         List<String> pools = cluster.getSpec().http().service().pools();
         return plan.nodes().stream()
                 .filter(node -> node.state() == State.Member)
