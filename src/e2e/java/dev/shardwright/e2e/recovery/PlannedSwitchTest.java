@@ -39,6 +39,7 @@ class PlannedSwitchTest {
     private static final Duration SOON = Duration.ofMinutes(4);
 
     private final Set<String> confirmed = new HashSet<>();
+    private long confirmedUnderTheBlock;
 
     @Test
     @DisplayName("each confirmed write is on the new site, also of a slow bulk request, and if the operator is killed")
@@ -57,11 +58,14 @@ class PlannedSwitchTest {
         for (int round = 1; round <= Integer.getInteger("switches", 2); round++) {
             switchOnce(sites, operator, round);
         }
+        assertThat(confirmedUnderTheBlock)
+                .as("writes that were running at a block")
+                .isPositive();
     }
 
     private void switchOnce(SitePair sites, Operator operator, int round) {
         Cluster old = sites.serving();
-        // Only the documents of the last slow request are kept, so that each round takes the same time.
+        // Only the slow documents of the last round are kept, so that each round takes the same time.
         old.elastic().send("DELETE", "/app-slow?ignore_unavailable=true", null);
         confirmed.removeIf(id -> id.startsWith("app-slow/"));
         old.elastic().send("PUT", "/app-slow", SwitchWriters.SLOW_INDEX);
@@ -69,6 +73,7 @@ class PlannedSwitchTest {
 
         SwitchWriters writers = new SwitchWriters(old, round);
         String snapshot;
+        long beforeTheBlock;
         try (writers) {
             Waiting.until(
                     "some writes",
@@ -78,10 +83,8 @@ class PlannedSwitchTest {
             writers.startSlowBulk();
             Waiting.until("the slow request", SOON, old::progress, () -> hasBegunSlowBulk(old));
             CompletableFuture<String> command = CompletableFuture.supplyAsync(sites::handOver);
-            awaitHandover(old, status -> status.stage().blocks());
-            assertThat(writers.confirmedOfSlowBulk())
-                    .as("confirmed before the handover")
-                    .isZero();
+            Waiting.until("the block", SOON, old::progress, () -> isBlocked(old));
+            beforeTheBlock = writers.confirmedOfSlowBulk();
             if (round % 2 == 0) {
                 awaitHandover(old, status -> round % 4 == 2 || status.backup() != null);
                 operator.killAndAwaitNext();
@@ -94,13 +97,21 @@ class PlannedSwitchTest {
         promoted.elastic().send("POST", "/app-orders/_doc", "{}");
         Set<String> missing = new HashSet<>(confirmed);
         missing.removeAll(documents(promoted));
-        Console.print("  switch %d: %d of %d confirmed writes are missing"
-                .formatted(round, missing.size(), confirmed.size()));
-        assertThat(writers.confirmedOfSlowBulk()).isPositive();
+        long late = writers.confirmedOfSlowBulk() - beforeTheBlock;
+        confirmedUnderTheBlock += late;
+        Console.print("  switch %d: %d of %d confirmed writes are missing; %d were confirmed under the block"
+                .formatted(round, missing.size(), confirmed.size(), late));
         assertThat(missing).isEmpty();
         assertThat(promoted.resource().get().getSpec().restoreFrom().snapshot()).isNull();
         assertThat(handover(old).orElseThrow().stage()).isEqualTo(Stage.Done);
         sites.finishSwitch();
+    }
+
+    private static boolean isBlocked(Cluster cluster) {
+        return cluster.elastic()
+                .get("/_cluster/settings")
+                .at("/persistent/cluster/blocks/read_only")
+                .asBoolean();
     }
 
     private static boolean hasBegunSlowBulk(Cluster cluster) {

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 final class SwitchWriters implements AutoCloseable {
     /** Each word of a text begins forty terms, so a small bulk request keeps its shard busy for many seconds. */
     static final String SLOW_INDEX = """
-            {"settings": {"index.max_shingle_diff": 40, "number_of_replicas": 1, "analysis": {
+            {"settings": {"index.max_shingle_diff": 40, "number_of_replicas": 0, "analysis": {
                "filter": {"long": {"type": "shingle", "max_shingle_size": 40}},
                "analyzer": {"default": {"tokenizer": "standard", "filter": ["long"]}}}},
              "mappings": {"dynamic": false, "properties": {"text": {"type": "text", "index_options": "docs", "norms": false}}}}""";
 
-    private static final int SLOW_DOCUMENTS = 2000;
+    private static final int SLOW_DOCUMENTS = 100;
     private static final int WORDS = 2000;
     private static final int MOST_NEW_INDICES = 3;
 
@@ -45,11 +45,11 @@ final class SwitchWriters implements AutoCloseable {
                         "")));
     }
 
-    /** Begins one slow bulk request. Its few distinct terms cost time, and little room. */
+    /** Sends slow bulk requests, one after the other. Their few distinct terms cost time, and little room. */
     void startSlowBulk() {
         String text = IntStream.range(0, WORDS).mapToObj(word -> "w" + word % 7).collect(Collectors.joining(" "));
         start(
-                Duration.ofHours(1),
+                Duration.ofMillis(1),
                 ("{\"create\":{\"_index\":\"app-slow\"}}\n{\"text\":\"" + text + "\"}\n").repeat(SLOW_DOCUMENTS),
                 "");
     }
