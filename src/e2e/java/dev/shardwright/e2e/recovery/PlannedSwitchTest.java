@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("full")
 @Isolated
 @Order(EndToEnd.LONGEST)
-@Disturbs(Disturbance.OPERATOR)
+@Disturbs({Disturbance.OPERATOR, Disturbance.HOSTS})
 @DisplayName("A planned switch")
 class PlannedSwitchTest {
     private static final Duration SOON = Duration.ofMinutes(4);
