@@ -77,6 +77,11 @@ public record Remedies(String namespace, String cluster) {
         return command(description, all);
     }
 
+    /** The command that removes an annotation from an object in the namespace. */
+    public Remedy annotationRemoval(String description, String kind, String name, String key) {
+        return kubectl(description, "annotate", kind, name, key + "-");
+    }
+
     /** A command of the kubectl plugin for the cluster. */
     public Remedy plugin(String description, String command, String... arguments) {
         return kubectl(

@@ -177,12 +177,11 @@ public final class SuspensionRule {
     private Problem problem(Message state) {
         return new Problem(
                 ConditionReason.NodeSuspended,
-                state.withRemedy(Remedies.kubectl(
-                        cluster,
-                        "To end the suspension",
-                        "annotate",
-                        "esc",
-                        cluster.getMetadata().getName(),
-                        Labels.SUSPEND + "-")));
+                state.withRemedy(Remedies.of(cluster)
+                        .annotationRemoval(
+                                "To end the suspension",
+                                "esc",
+                                cluster.getMetadata().getName(),
+                                Labels.SUSPEND)));
     }
 }

@@ -50,8 +50,7 @@ public final class RequestedVolumeRule {
                     REQUESTED + "the operator is reading shards and voting configuration from Elasticsearch");
         }
         String claim = Names.claim(node.name());
-        Remedy cancel =
-                s.remedies().kubectl("To keep the volume", "annotate", "pvc", claim, Labels.REPLACE_VOLUME + "-");
+        Remedy cancel = s.remedies().annotationRemoval("To keep the volume", "pvc", claim, Labels.REPLACE_VOLUME);
         PlannedChanges nothing = new PlannedChanges(Map.of());
         List<ShardCopy> missing = s.shards().lostPrimaries();
         if (!missing.isEmpty()) {
