@@ -8,7 +8,7 @@ import dev.shardwright.bench.Section;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.recovery.SitePair;
+import dev.shardwright.e2e.restore.SitePair;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.recovery;
+package dev.shardwright.e2e.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.e2e.harness.Cluster;

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.recovery;
+package dev.shardwright.e2e.restore;
 
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryStatus;

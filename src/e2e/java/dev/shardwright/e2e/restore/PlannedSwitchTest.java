@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.recovery;
+package dev.shardwright.e2e.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
