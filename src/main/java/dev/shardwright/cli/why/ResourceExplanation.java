@@ -202,7 +202,7 @@ final class ResourceExplanation {
     private boolean isSummary(Condition problem) {
         boolean hasCause = resource.isTrue("Stalled") && !cluster.findings().isEmpty();
         return switch (problem.getReason()) {
-            case "ChangesPending", "NodesMissing" -> hasCause || !waiting.isEmpty();
+            case "ChangesPending" -> hasCause || !waiting.isEmpty();
             case "HealthRed" ->
                 cluster.findings().stream().anyMatch(finding -> "ShardsNotAllocated".equals(finding.reason()));
             default -> hasCause && problem.getType().equals("Ready");
