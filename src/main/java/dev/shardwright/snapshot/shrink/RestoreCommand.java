@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.shrink;
 
-
 import dev.shardwright.api.Remedy;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.Remedies;
