@@ -29,9 +29,8 @@ public record BackupRule(List<CatalogEntry> complete) {
     }
 
     private boolean isBackup(CatalogEntry snapshot, Optional<String> schedule) {
-        return schedule.isEmpty()
-                        || snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent()
-                ? isBackup(snapshot)
+        boolean isOfHandover = snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent();
+        return (schedule.isEmpty() || isOfHandover) ? isBackup(snapshot)
                 : snapshot.series().equals(schedule);
     }
 

@@ -33,10 +33,13 @@ import java.util.stream.Stream;
  * for that time. A trial has no data and no load, so only this stops a change that fails after some minutes.
  */
 public final class MinReadyRule {
-    private static final Function<PlanContext, Optional<Message>> WAIT =
-            s -> waitForChangedNodes(s).map(Message::of);
+    private static final Function<PlanContext, Optional<Message>> WAIT = MinReadyRule::waitAsMessage;
 
     private MinReadyRule() {}
+
+    private static Optional<Message> waitAsMessage(PlanContext s) {
+        return waitForChangedNodes(s).map(Message::of);
+    }
 
     /**
      * Why the node waits for update.minReadySeconds; empty if it does not. A node whose restart is registered does not
