@@ -67,6 +67,10 @@ mutations: ## Searches, for each rule, a story that fails without it: make mutat
 e2e: jar ## Runs the most important end-to-end tests on real pods
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/timed e2e dev/e2e -De2e.excludedGroups=full,ratios
 
+.PHONY: e2e-short
+e2e-short: jar ## Runs the part of make e2e that covers the main job: a first apply, scaling, a recovery and a migration
+	@IMAGE=$(IMAGE) JAR=$(JAR) dev/timed e2e dev/e2e -De2e.excludedGroups=full,ratios -Dtest=FirstApplyTest,ScalingTest,GeneratedRecoveryTest,MigrationTest
+
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/e2e $(if $(TESTS),-Dtest='$(TESTS)') $(E2E_ARGS)

@@ -53,7 +53,7 @@ class GuaranteeLevelTest {
 
     @Test
     void eachCommandOfCiRuns() throws IOException {
-        List<String> commands = new ArrayList<>(List.of("make e2e", "dev/cluster down"));
+        List<String> commands = new ArrayList<>(List.of("make e2e-short", "make kube browser", "dev/cluster down"));
         for (String line : Files.readAllLines(Path.of("dev/verify/checks.txt"))) {
             String[] check = line.split(" ", 2);
             if (level.contains(check[0])) {
@@ -61,7 +61,7 @@ class GuaranteeLevelTest {
             }
         }
 
-        assertThat(groups(Pattern.compile("(?m)^((?:make |dev/).*)"), Files.readString(Path.of(".ci/run"))))
+        assertThat(groups(Pattern.compile("(?m)^((?:make |dev/).*?)(?: &)?$"), Files.readString(Path.of(".ci/run"))))
                 .isNotEmpty()
                 .isSubsetOf(commands);
     }

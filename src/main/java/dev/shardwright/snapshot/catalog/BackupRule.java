@@ -30,7 +30,8 @@ public record BackupRule(List<CatalogEntry> complete) {
 
     private boolean isBackup(CatalogEntry snapshot, Optional<String> schedule) {
         boolean isOfHandover = snapshot.metadata(SnapshotMetadata.HANDOVER).isPresent();
-        return (schedule.isEmpty() || isOfHandover) ? isBackup(snapshot)
+        return (schedule.isEmpty() || isOfHandover)
+                ? isBackup(snapshot)
                 : snapshot.series().equals(schedule);
     }
 

@@ -147,7 +147,9 @@ class SameUserAsKubectlTest {
         if (ALSO_WITHOUT_KUBECTL.contains(command)) {
             return number % 2 == ALSO_WITHOUT_KUBECTL.indexOf(command);
         }
-        return command == CommandName.CONSOLE ? row.name().equals("path") : number == List.of(CommandName.values()).indexOf(command) % TABLE.size();
+        return command == CommandName.CONSOLE
+                ? row.name().equals("path")
+                : number == List.of(CommandName.values()).indexOf(command) % TABLE.size();
     }
 
     @ParameterizedTest
