@@ -76,11 +76,11 @@ class ConsoleTest extends InBrowser {
                 .contains("The changes of the last 41 min", "hourly-20260312-0900", "hourly-20260311-1700")
                 .containsPattern("Excluded\\s+cache");
 
-        go("elasticclusters/logging/logs", "A recovery would stop");
+        go("elasticclusters/logging/logs", "A recovery needs your choice");
         assertThat(browser.text()).contains("data stream traces, feature security and 21 more", "add the missing data");
 
         go("elasticclusters/payments/ledger", "What a loss would cost");
-        assertThat(text(".loss")).contains("A recovery would stop", "needs spec.restoreFrom");
+        assertThat(text(".loss")).contains("A recovery needs your choice", "needs spec.restoreFrom");
         assertNoErrorsOrExternalRequests();
     }
 
