@@ -7,7 +7,6 @@ import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.CatchUp;
-import dev.shardwright.migration.plan.MigrationMark;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,7 +28,7 @@ final class BlockStep {
     /** Records the indices, blocks writes to them, and checks the result. */
     void blockWrites() {
         SourceIndices source = context.source();
-        context.requireNoStreams(source);
+        context.method().requireRounds(source);
         if (context.reopens(MigrationReason.IndexClosed, source.closedMessage().map(Message::of))
                 || context.reopens(
                         MigrationReason.WarmIndices, source.warmMessage(true).map(Message::of))) {
@@ -37,14 +36,14 @@ final class BlockStep {
         }
         if (!source.writable().isEmpty()) {
             if (context.status().blockedAt() == null && CatchUp.isOutdated(context.catchUp(), context.now())) {
-                context.next(context.report().catchUpSnapshotting(CatchUp.restarted(context.catchUp())));
+                new CatchUpSteps(context).beginRound(CatchUp.restarted(context.catchUp()));
                 return;
             }
-            if (context.hasSwitchedBefore()
+            if (context.cutover().hasSwitchedBefore()
                     || (context.status().blockedAt() == null
                             && context.reopens(
                                     MigrationReason.TargetNotPrepared,
-                                    context.target().prepare(source)))) {
+                                    context.cutover().prepareTarget(source)))) {
                 return;
             }
             Consumer<List<String>> block = block();
@@ -53,7 +52,7 @@ final class BlockStep {
                 int to = Math.min(from + BATCH, source.writable().size());
                 List<String> batch = source.writable().subList(from, to);
                 context.next(context.report().aboutToBlock(batch));
-                context.mark(MigrationMark.State.Blocked, context.clusters().source());
+                context.cutover().markBlocked();
                 block.accept(batch);
             }
             List<String> stillWritable = context.source().writable();
@@ -69,13 +68,11 @@ final class BlockStep {
             throw new FailedException(
                     MigrationReason.SourceChanges, "the source still changes although writes are blocked");
         }
-        context.next(context.report().deltaSnapshotting(round));
+        context.next(context.report().lastRound(context.method().lastPhase(), round));
     }
 
-    /** Some indices that only a copy of documents accepts have no block that waits for the writes in progress. */
     private Consumer<List<String>> block() {
-        Predicate<String> bySetting =
-                context.spec().copiesDocuments() ? context.documents().blockedBySetting() : index -> false;
+        Predicate<String> bySetting = context.method().blockedBySetting();
         return indices -> {
             context.clusters()
                     .blockWritesBySetting(indices.stream().filter(bySetting).toList());

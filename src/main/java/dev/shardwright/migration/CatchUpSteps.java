@@ -9,7 +9,6 @@ import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.LeftBehindRule;
 import java.util.Optional;
-import java.util.Set;
 
 /** Decides when a Migration copies the changes of its source, and when it blocks writes, for both methods of copying. */
 final class CatchUpSteps {
@@ -32,37 +31,34 @@ final class CatchUpSteps {
                 .equals(context.status().observedGeneration());
         if (context.move() == Move.Wait && (isEdited || !context.target().isReady())) {
             // The target is prepared now, so that the user can test it.
-            prepareTarget(context.source());
+            context.cutover().beforeRounds(context.source());
         }
         requireReadyForCutover();
         // The Restore of an interrupted cutover may still run.
         context.round().requireNoRestore();
         SourceIndices source = context.source();
-        context.requireNoStreams(source);
+        context.method().requireRounds(source);
         Optional<String> closed = source.closedMessage();
         if (closed.isPresent()) {
             throw new WaitingException(MigrationReason.IndexClosed, closed.get());
         }
         context.requireHotIndices(source);
-        if (context.hasSwitchedBefore()) {
+        if (context.cutover().hasSwitchedBefore()) {
             return;
         }
-        context.aliases().deleteReplaced(source, context::created);
-        Optional<Message> conflict = context.aliases().conflict(source, context.created());
+        context.aliases().deleteReplaced(source, context.method()::created);
+        Optional<Message> conflict =
+                context.cutover().conflict(source, context.method().created());
         if (conflict.isPresent()) {
             throw new WaitingException(MigrationReason.AliasConflict, conflict.get());
         }
-        if (!context.spec().replacesIndex()) {
-            prepareTarget(source);
-        }
-        context.next(context.report().catchUpSnapshotting(CatchUp.restarted(context.catchUp())));
+        context.cutover().beforeRounds(source);
+        beginRound(CatchUp.restarted(context.catchUp()));
     }
 
-    private void prepareTarget(SourceIndices source) {
-        context.target().require(source);
-        context.write(context.status().toBuilder()
-                .leftBehind(new SourceInventory(context.clusters()).leftBehind(source, Set.of()))
-                .build());
+    /** Begins a round while the source accepts writes. */
+    void beginRound(CatchUpStatus earlier) {
+        context.next(context.report().catchingUp(context.method().catchUpPhase(), earlier));
     }
 
     /** Blocks writes, unless another round would be shorter, or the block would take too long. */
@@ -72,7 +68,7 @@ final class CatchUpSteps {
                         round.expectedBlockSeconds(),
                         context.catchUp().expectedBlockSeconds(),
                         context.spec().cutover().maxBlockSeconds())) {
-                    case Repeat -> context.report().catchUpSnapshotting(round);
+                    case Repeat -> context.report().catchingUp(context.method().catchUpPhase(), round);
                     case Wait -> context.report().tooSlow(round);
                     case Block -> context.report().blocking(round);
                 });
@@ -93,11 +89,9 @@ final class CatchUpSteps {
                             + LeftBehindRule.summary(context.status().leftBehind()));
         }
         TargetLookup.SYSTEM.require(context.migration());
-        if (!context.spec().copiesDocuments()) {
-            context.round().requireRepositories();
-        }
+        context.method().requireTransport();
         Optional<String> changing =
-                context.references().changing(context.migration()).or(context::runningSnapshot);
+                context.references().changing(context.migration()).or(context.cutover()::runningSnapshot);
         if (changing.isPresent()) {
             throw new WaitingException(MigrationReason.ClusterChanging, changing.get());
         }

@@ -17,7 +17,8 @@ record DocumentCleanup(MigrationContext context, Workflow<MigrationStatus> finis
 
     /** The whole work for a Migration that has finished. */
     static DocumentCleanup afterEnd(MigrationContext context) {
-        return new DocumentCleanup(context, context.earlier().finished());
+        return new DocumentCleanup(
+                context, context.earlier().finished(context.cutover().successMark()));
     }
 
     static boolean isDue(Migration migration) {

@@ -20,6 +20,7 @@ import dev.shardwright.migration.documents.LostCopies;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.plan.OrderProgress;
+import dev.shardwright.migration.documents.resources.CopyJob;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import java.time.Duration;
@@ -30,21 +31,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The rounds of a Migration that copies documents. Each gives the Job one order, and waits for its pods. */
-final class DocumentSteps {
+final class DocumentSteps implements CopyMethod {
     /**
      * The pause between two looks at the progress near the switch. It is short, because it delays the end of the write
      * block.
      */
-    static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration POLL = Duration.ofMillis(250);
 
     /** The reasons of a copy that is running. With these, the step itself has waited already. */
-    static final Set<Reason> RUNNING =
+    private static final Set<Reason> RUNNING =
             Set.of(MigrationReason.Copying, MigrationReason.CatchUpCopying, MigrationReason.DeltaCopying);
 
     /** While the Migration waits for the user, it looks this often for an index that must be copied again. */
-    static final Duration WATCH = Duration.ofMinutes(1);
+    private static final Duration WATCH = Duration.ofMinutes(1);
 
     private static final Duration SLOW_POLL = Duration.ofSeconds(1);
     /**
@@ -59,12 +61,98 @@ final class DocumentSteps {
     private final MigrationContext context;
     private final CatchUpSteps catchUp;
 
-    DocumentSteps(MigrationContext context, CatchUpSteps catchUp) {
+    DocumentSteps(MigrationContext context) {
         this.context = context;
-        this.catchUp = catchUp;
+        this.catchUp = new CatchUpSteps(context);
     }
 
-    void copyAll() {
+    @Override
+    public void check(MigrationPreflight preflight, MigrationPreflight.Both both) {
+        preflight.check(() -> {
+            DocumentCopy.Findings found = context.documents().check();
+            preflight.findings().obstacles(MigrationReason.CannotCopy, found.obstacles());
+            preflight.findings().remarks(found.remarks());
+            if (context.spec().cutover() != null) {
+                context.requireHotIndices(both.indices());
+            }
+        });
+    }
+
+    @Override
+    public MigrationStatus started() {
+        return context.report().started(Phase.Copying).toBuilder()
+                .controlIndex(new CopyJob(context.migration()).controlIndex())
+                .build();
+    }
+
+    @Override
+    public Phase catchUpPhase() {
+        return Phase.CatchUpCopying;
+    }
+
+    @Override
+    public Phase lastPhase() {
+        return Phase.DeltaCopying;
+    }
+
+    @Override
+    public void step(Phase phase) {
+        switch (phase) {
+            case Copying -> copyAll();
+            case Waiting -> {
+                if (watchCopies()) {
+                    catchUp.waitForCutover();
+                }
+            }
+            case CatchUpCopying -> copyChanges();
+            case DeltaCopying -> copyLastChanges();
+            default -> throw new IllegalStateException("a copy of documents has no phase " + phase);
+        }
+    }
+
+    @Override
+    public Optional<Duration> pause(Reason reason) {
+        if (context.phase() == Phase.Waiting && MigrationWorkflow.NEEDS_USER.contains(reason)) {
+            return Optional.of(WATCH);
+        }
+        return RUNNING.contains(reason) ? Optional.of(POLL) : Optional.empty();
+    }
+
+    @Override
+    public Predicate<String> blockedBySetting() {
+        return context.documents().blockedBySetting();
+    }
+
+    @Override
+    public Optional<String> changedIndex() {
+        DocumentCopy copy = context.documents();
+        Map<String, String> marks = copy.marks();
+        Map<String, String> now = copy.marksNow(marks.keySet());
+        return context.clusters().findChange(context.spec().indices(), marks.keySet(), index -> !marks.get(index)
+                .equals(now.get(index)));
+    }
+
+    @Override
+    public Set<String> created() {
+        return Set.copyOf(context.documents().copies().values());
+    }
+
+    @Override
+    public void beforeSwitch() {
+        context.documents().handOver().beforeSwitch(context.now());
+    }
+
+    @Override
+    public boolean hasLastSteps() {
+        return context.documents().handOver().hasLastSteps();
+    }
+
+    @Override
+    public Message afterSwitch() {
+        return context.documents().handOver().afterSwitch(context.now(), context.policies()::start);
+    }
+
+    private void copyAll() {
         if (!carryOut(Task.Compare)) {
             return;
         }
@@ -81,13 +169,13 @@ final class DocumentSteps {
         if (context.spec().cutover() == null) {
             context.target().require(source);
             detachRemoved(source);
-            copy.handOver().beforeSwitch(context.now());
+            beforeSwitch();
             context.aliases().hideRemoved();
             context.write(context.status().toBuilder()
                     .pendingPolicies(context.policies().pending(source))
                     .build());
             result += ". What was written to the source during the copy can be missing"
-                    + context.report().removed() + context.startPolicies();
+                    + context.report().removed() + afterSwitch();
             context.markLater();
         } else {
             List<String> later = copy.untracked();
@@ -134,7 +222,7 @@ final class DocumentSteps {
      *
      * @return false if the first copy goes on
      */
-    boolean watchCopies() {
+    private boolean watchCopies() {
         boolean isCopied = MigrationStatusFactory.isCopied(context.migration());
         if (context.move() == Move.Wait || CatchUp.isStuck(context.migration())) {
             context.documents().pause();
@@ -173,7 +261,7 @@ final class DocumentSteps {
         throw wait;
     }
 
-    void copyChanges() {
+    private void copyChanges() {
         if (!carryOut(Task.Copy)) {
             return;
         }
@@ -193,34 +281,23 @@ final class DocumentSteps {
         }
     }
 
-    void copyLastChanges() {
+    private void copyLastChanges() {
         if (!carryOut(Task.Finish)) {
             return;
         }
         DocumentCopy copy = context.documents();
         SourceIndices source = context.source();
-        Optional<Message> obstacle = context.target().prepare(source);
-        if (obstacle.isPresent()) {
-            context.next(context.report().reopening(MigrationReason.TargetNotPrepared, obstacle.get()));
-            return;
-        }
-        Optional<Message> conflict =
-                context.aliases().conflict(source, Set.copyOf(copy.copies().values()));
-        if (conflict.isPresent()) {
-            context.next(context.report().reopening(MigrationReason.AliasConflict, conflict.get()));
+        CutoverSteps cutover = context.cutover();
+        if (context.reopens(MigrationReason.TargetNotPrepared, cutover.prepareTarget(source))
+                || context.reopens(MigrationReason.AliasConflict, cutover.conflict(source, created()))) {
             return;
         }
         detachRemoved(source);
-        List<PendingPolicy> policies = context.policies().pending(source);
+        List<PendingPolicy> policies = cutover.pendingPolicies(source);
         DocumentCopy.Count count = copy.count();
-        Optional<String> changed = context.aliases().difference(source);
-        if (changed.isEmpty()) {
-            // A write block does not keep mappings or settings from changing.
-            changed = copy.outdatedIndex();
-        }
-        if (changed.isEmpty()) {
-            changed = context.changedIndex();
-        }
+        // A write block does not keep aliases, mappings or settings from changing.
+        Optional<String> changed =
+                cutover.changedAliases(source).or(copy::outdatedIndex).or(this::changedIndex);
         if (changed.isPresent()) {
             context.next(context.report().copyingAgain(changed.get()));
             return;
@@ -232,12 +309,10 @@ final class DocumentSteps {
                     "the source and the target report different numbers of documents for "
                             + ShortList.of(count.unequal()));
         }
-        Optional<String> snapshot = context.runningSnapshot();
-        if (snapshot.isPresent()) {
-            context.next(context.report().reopening(MigrationReason.ClusterChanging, snapshot.get()));
-            return;
+        if (!context.reopens(
+                MigrationReason.ClusterChanging, cutover.runningSnapshot().map(Message::of))) {
+            context.next(context.report().switching(count.documents(), policies));
         }
-        context.next(context.report().switching(count.documents(), policies));
     }
 
     /**
@@ -251,7 +326,7 @@ final class DocumentSteps {
         int rest = work + 1;
         int last = copy.lastOrder();
         if (last < work || last > rest) {
-            if (context.hasSwitchedBefore()) {
+            if (context.cutover().hasSwitchedBefore()) {
                 return false;
             }
             if (last > rest) { // the status comes from a backup of Kubernetes
@@ -295,10 +370,10 @@ final class DocumentSteps {
             if (closed.isPresent()) {
                 throw new WaitingException(MigrationReason.IndexClosed, closed.get());
             }
-            context.target().require(source);
         }
-        context.aliases().deleteReplaced(source, context::created);
         try {
+            context.cutover().beforeOrder(source, task);
+            context.aliases().deleteReplaced(source, this::created);
             return context.documents().order(number, task, lost -> announce(lost, task));
         } catch (WaitingException e) {
             if (task != Task.Finish || !MigrationReason.CannotCopy.equals(e.reason())) {

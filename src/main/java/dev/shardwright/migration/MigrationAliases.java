@@ -39,9 +39,6 @@ record MigrationAliases(MigrationContext context) {
      * @param own the indices of the target that this Migration has created
      */
     Optional<Message> conflict(SourceIndices source, Set<String> own) {
-        if (context.spec().replacesIndex()) {
-            return context.indexSwitch().obstacle().map(Message::of);
-        }
         CopiedAliasesRule rule = rule(source);
         return Stream.concat(rule.conflicts(own).stream(), rule.cutoverConflicts().stream())
                 .findFirst();
@@ -49,9 +46,6 @@ record MigrationAliases(MigrationContext context) {
 
     /** An index of the source whose copy has other aliases, so that another round is needed; empty if there is none. */
     Optional<String> difference(SourceIndices source) {
-        if (context.spec().replacesIndex()) {
-            return Optional.empty(); // the switch moves the aliases that the old index has then
-        }
         CopiedAliasesRule rule = rule(source);
         return rule.changedIndex(
                 definitions(

@@ -10,7 +10,6 @@ import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.LinkState;
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Origin;
@@ -21,10 +20,8 @@ import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.MigrationReferences;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.documents.DocumentCopy;
-import dev.shardwright.migration.documents.IndexSwitch;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.HibernationRule;
-import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import dev.shardwright.migration.plan.TrafficSwitch;
 import dev.shardwright.migration.snapshots.CopyCheck;
@@ -50,6 +47,8 @@ final class MigrationContext {
     private final WorkflowRun<Migration, MigrationStatus> run;
     private final MigrationReferences references;
     private final MigrationClusters clusters;
+    private final CopyMethod method;
+    private final CutoverSteps cutover;
 
     MigrationContext(
             WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
@@ -58,6 +57,8 @@ final class MigrationContext {
         this.clusters = new MigrationClusters(
                 connections.at(() -> references.cluster(migration(), spec().source()), this::check),
                 connections.at(() -> references.cluster(migration(), spec().target()), this::check));
+        this.method = spec().copiesDocuments() ? new DocumentSteps(this) : new SnapshotSteps(this);
+        this.cutover = spec().replacesIndex() ? new AliasCutover(this) : new ServiceCutover(this);
     }
 
     /** Writes were blocked for the longest time that the user allows. */
@@ -71,24 +72,7 @@ final class MigrationContext {
         return status.isPresent();
     }
 
-    /**
-     * Whether the target shows that this Migration has succeeded; the status then says so too. A status from a backup
-     * of etcd can be older than the switch, and the target must then not be overwritten.
-     */
-    boolean hasSwitchedBefore() {
-        return !spec().replacesIndex() && continuesAs(earlier().succeeded());
-    }
-
-    void requireNoStreams(SourceIndices source) {
-        if (!spec().copiesDocuments()) {
-            source.requireNoStreams();
-        }
-    }
-
     void requireHotIndices(SourceIndices source) {
-        if (spec().copiesDocuments() && spec().cutover() == null) {
-            return;
-        }
         Optional<String> warm = source.warmMessage(spec().cutover() != null);
         if (warm.isPresent()) {
             throw new WaitingException(
@@ -138,20 +122,6 @@ final class MigrationContext {
     List<LinkState> links() {
         return List.of(
                 references.cluster(migration(), spec().source()), references.cluster(migration(), spec().target()));
-    }
-
-    /**
-     * Records the state of the Migration in a mark of this cluster. Within one cluster, the indices themselves have the
-     * markers.
-     */
-    void mark(MigrationMark.State state, TargetCluster cluster) {
-        if (!spec().replacesIndex()) {
-            new MigrationMarks(cluster).write(migration(), MigrationMark.of(state, status(), run.now()));
-        } else if (state == MigrationMark.State.Blocked) {
-            indexSwitch().markBlock();
-        } else if (state == MigrationMark.State.Open) {
-            indexSwitch().unmarkBlock();
-        }
     }
 
     /**
@@ -230,45 +200,12 @@ final class MigrationContext {
         return new DocumentCopy(clusters.source(), clusters.target(), references.workers(migration()));
     }
 
-    IndexSwitch indexSwitch() {
-        return documents().indexSwitch();
-    }
-
-    /** The snapshot for which a switch within one cluster must wait; empty if there is none. */
-    Optional<String> runningSnapshot() {
-        return spec().replacesIndex() ? indexSwitch().runningSnapshot() : Optional.empty();
-    }
-
-    /** An index of the source that has changed since the last copy began; empty if that has all documents. */
-    Optional<String> changedIndex() {
-        if (!spec().copiesDocuments()) {
-            return copies().changedIndex();
-        }
-        DocumentCopy copy = documents();
-        Map<String, String> marks = copy.marks();
-        Map<String, String> now = copy.marksNow(marks.keySet());
-        return clusters.findChange(
-                spec().indices(), marks.keySet(), index -> !marks.get(index).equals(now.get(index)));
-    }
-
-    /** The indices that this Migration has filled on the target, with their names there. */
-    Set<String> created() {
-        return spec().copiesDocuments() ? Set.copyOf(documents().copies().values()) : copies().created();
-    }
-
     TargetPreparation target() {
         return new TargetPreparation(run, references, clusters);
     }
 
     MigrationAliases aliases() {
         return new MigrationAliases(this);
-    }
-
-    /** Starts the lifecycle policies, with all else that the copies get after the switch. Returns the end of the result. */
-    Message startPolicies() {
-        return spec().copiesDocuments()
-                ? documents().handOver().afterSwitch(now(), policies()::start)
-                : policies().start();
     }
 
     TargetPolicies policies() {
@@ -279,14 +216,16 @@ final class MigrationContext {
         return new MigrationHistory(run, references, clusters);
     }
 
+    CopyMethod method() {
+        return method;
+    }
+
+    CutoverSteps cutover() {
+        return cutover;
+    }
+
     SourceIndices source() {
-        SourceIndices source = clusters.sourceIndices(spec().indices());
-        if (spec().replacesIndex() && !source.indices().equals(spec().indices())) {
-            throw new WaitingException(
-                    MigrationReason.CannotCopy,
-                    IndexSwitch.notOpen(spec().indices().getFirst()));
-        }
-        return source;
+        return cutover.source();
     }
 
     CatchUpStatus catchUp() {

@@ -68,10 +68,8 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
         startPolicies();
         DocumentCleanup.beforeDeletion(context);
         references.releaseSecrets(run.resource());
-        if (run.resource().getSpec().replacesIndex() && context.phase() == Phase.Switched) {
-            return; // the ClusterContent names the old index
-        }
-        leftBlocked(run.resource())
+        context.cutover()
+                .leftBlocked()
                 .forEach(message -> references.warn(run.resource(), BackupEventReason.SourceStaysBlocked, message));
         leftAliases(run.resource())
                 .ifPresent(message -> references.warn(run.resource(), BackupEventReason.LeftBehind, message));
@@ -90,7 +88,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             return;
         }
         try {
-            String remark = context.startPolicies().text();
+            String remark = context.method().afterSwitch().text();
             if (!remark.isEmpty()) {
                 references.warn(deleted, BackupEventReason.LeftBehind, "the Migration is deleted" + remark);
             }
@@ -102,9 +100,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
 
     private void setBack() {
         if (run.resource().getStatus().phase() != Phase.RollingBack) {
-            Usage usage = run.resource().getSpec().replacesIndex()
-                    ? usageAfterSwitch()
-                    : usage(run.resource(), references.service(run.resource()));
+            Usage usage = context.cutover().usage();
             if (usage == Usage.Target) {
                 return;
             }
@@ -120,20 +116,13 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
                             MigrationReason.Deleted,
                             Message.of("the Migration is being deleted, and the application uses the source")));
         }
-        RollBackSteps steps = new RollBackSteps(context);
-        steps.openSource();
+        new RollBackSteps(context).openSource();
         try {
-            steps.removeAliases();
+            context.cutover().undoSwitch();
             run.write(report().rolledBack(""));
         } catch (WaitingException e) {
             // The deletion does not wait for the target. An event lists the aliases.
         }
-    }
-
-    private Usage usageAfterSwitch() {
-        return context.phase() == Phase.Switched || new IndexSwitchSteps(context).finishIfBegun()
-                ? Usage.Target
-                : Usage.Source;
     }
 
     /** Whether nothing must be set back, or the user has forced the deletion. */

@@ -111,7 +111,7 @@ record MigrationHistory(
     }
 
     /** The workflow for a Migration that has finished. It writes the marks of one that has succeeded. */
-    Workflow<MigrationStatus> finished() {
+    Workflow<MigrationStatus> finished(Optional<Runnable> successMark) {
         Migration migration = run.resource();
         Workflow<MigrationStatus> finished = new FinishedWorkflow<>(
                 run,
@@ -119,14 +119,11 @@ record MigrationHistory(
                         .observedGeneration(migration.getMetadata().getGeneration())
                         .conditions(conditions)
                         .build(),
-                Conditions.isTrue(migration, MigrationStatusFactory.SUCCEEDED)
-                                && !migration.getSpec().replacesIndex()
-                        ? Optional.of(this::markSuccess)
-                        : Optional.empty());
+                successMark.filter(mark -> Conditions.isTrue(migration, MigrationStatusFactory.SUCCEEDED)));
         return new LegacyPolicies(run, clusters.target(), finished);
     }
 
-    private void markSuccess() {
+    void markSuccess() {
         MigrationMark mark =
                 MigrationMark.of(MigrationMark.State.Succeeded, run.resource().getStatus(), run.now());
         new MigrationMarks(clusters.target()).write(run.resource(), mark);

@@ -14,15 +14,11 @@ import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.SourceIndices;
-import dev.shardwright.migration.documents.DocumentCopy;
 import dev.shardwright.migration.plan.DefinitionPlan;
 import dev.shardwright.migration.plan.LeftBehindRule;
 import dev.shardwright.migration.plan.check.CopiedAliasesRule;
-import dev.shardwright.migration.plan.check.EngineRule;
-import dev.shardwright.migration.plan.check.LocationRule;
 import dev.shardwright.migration.plan.check.MigrationFindings;
 import dev.shardwright.migration.plan.check.SelectionRule;
-import dev.shardwright.migration.plan.check.TakenNamesRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +30,6 @@ import java.util.stream.Stream;
  * no answer is an obstacle too, and does not hide what the others find.
  */
 final class MigrationPreflight {
-    private static final Set<String> LICENSES_WITH_ARCHIVES = Set.of("enterprise", "trial");
-
     private final MigrationContext context;
     private final MigrationSpec spec;
     private final MigrationClusters clusters;
@@ -60,9 +54,6 @@ final class MigrationPreflight {
             check(context::requireSameUrl);
         }
         check(context::findService);
-        if (spec.onlyChecks() && both.isPresent() && !spec.replacesIndex()) {
-            check(this::checkEarlierRun);
-        }
         if (findings.hasObstacles()) {
             throw stop(findings.reason(), findings.message());
         }
@@ -74,22 +65,17 @@ final class MigrationPreflight {
                             + " (" + ShortList.of(both.orElseThrow().selection().names(), 5)
                             + "), and nothing was changed" + LeftBehindRule.summary(leftBehind)));
         }
-        return withFindings(context.report().started());
+        return withFindings(context.method().started());
     }
 
     private void checkClusters(Both both) {
-        if (spec.copiesDocuments()) {
-            check(() -> checkForDocuments(both));
-        } else {
-            checkForSnapshots(both);
-        }
-        if (!spec.replacesIndex()) {
-            checkBetweenClusters(both);
-        }
+        context.method().check(this, both);
+        context.cutover().check(this, both);
         check(() -> checkShards(both.indices()));
     }
 
-    private void checkBetweenClusters(Both both) {
+    /** The checks that only a target in another cluster needs. */
+    void checkBetweenClusters(Both both) {
         SelectionRule selected = new SelectionRule(spec, both.selection());
         selected.check(findings);
         if (spec.rename() == null) {
@@ -100,28 +86,7 @@ final class MigrationPreflight {
         check(() -> privileges.ofTarget(both));
         check(() -> checkAliases(both.indices()));
         check(() -> checkDefinitions(both.indices()));
-    }
-
-    /** The obstacles and remarks of method Documents. */
-    private void checkForDocuments(Both both) {
-        DocumentCopy.Findings found = context.documents().check();
-        findings.obstacles(MigrationReason.CannotCopy, found.obstacles());
-        findings.remarks(found.remarks());
-        if (spec.cutover() != null) {
-            context.requireHotIndices(both.indices());
-        }
-    }
-
-    private void checkForSnapshots(Both both) {
-        check(() -> new EngineRule(spec, both.source(), both.target())
-                .check(both.selection().indices(), this::hasArchives, findings));
-        new SelectionRule(spec, both.selection()).checkForSnapshots(findings);
-        check(() -> context.requireHotIndices(both.indices()));
-        check(() -> new TakenNamesRule(
-                        context.migration(), both.indices().copies(spec), MigrationClusters.namesIn(clusters.target()))
-                .check(findings));
-        LocationRule.conflict(context.migration(), context.references().repositories(context.migration()))
-                .ifPresent(message -> findings.obstacle(MigrationReason.NameTaken, message));
+        check(this::checkEarlierRun);
     }
 
     /**
@@ -176,20 +141,12 @@ final class MigrationPreflight {
      * that of the earlier resource, and no check would be made.
      */
     private void checkEarlierRun() {
-        if (spec.cutover() != null && context.earlier().hasLeftMarks()) {
+        if (spec.onlyChecks() && spec.cutover() != null && context.earlier().hasLeftMarks()) {
             findings.obstacle(
                     MigrationReason.NameTaken,
                     "a Migration of this name has blocked the source or switched the application before, so this one"
                             + " would copy nothing. To migrate again, give it another name");
         }
-    }
-
-    private boolean hasArchives() {
-        return clusters.target()
-                .ask(DataApi::features)
-                .license()
-                .map(LICENSES_WITH_ARCHIVES::contains)
-                .orElse(true);
     }
 
     private Both readBoth() {
@@ -201,8 +158,12 @@ final class MigrationPreflight {
                 SourceIndices.of(selection));
     }
 
+    MigrationFindings findings() {
+        return findings;
+    }
+
     /** Runs one check. If it must wait, that is an obstacle. */
-    private void check(Runnable check) {
+    void check(Runnable check) {
         read(() -> {
             check.run();
             return true;

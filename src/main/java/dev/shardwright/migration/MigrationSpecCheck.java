@@ -19,12 +19,11 @@ public final class MigrationSpecCheck {
         return RestoreSpecCheck.ofOptions(spec.rename(), spec.indexSettings())
                 .or(() -> TargetPreparation.problem(spec))
                 .or(() -> CopyTemplateRule.problem(spec))
-                .or(() -> spec.replacesIndex()
-                                && Json.parse(spec.newIndex().definition())
-                                        .filter(JsonNode::isObject)
-                                        .isEmpty()
-                        ? Optional.of("spec.newIndex.definition must be an object in JSON")
-                        : Optional.empty())
+                .or(() -> Optional.ofNullable(spec.newIndex())
+                        .filter(index -> Json.parse(index.definition())
+                                .filter(JsonNode::isObject)
+                                .isEmpty())
+                        .map(index -> "spec.newIndex.definition must be an object in JSON"))
                 .or(new TrafficSwitch(migration)::problem);
     }
 }

@@ -31,33 +31,15 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
      * clusters.
      */
     private static final Duration PAUSE_FOR_TARGET = Duration.ofSeconds(30);
-    /** The pause of a changed mapping while the nodes load the operator's roles for it, which takes some seconds. */
-    private static final Duration PAUSE_FOR_ROLES = Duration.ofSeconds(2);
     /** With these reasons, the Migration waits until the user changes the spec. */
-    private static final Set<Reason> NEEDS_USER =
+    static final Set<Reason> NEEDS_USER =
             Set.of(MigrationReason.Waiting, MigrationReason.BlockTooLong, MigrationReason.DryRun);
 
     private final MigrationContext context;
-    private final StartStep starting;
-    private final CatchUpSteps catchUp;
-    private final BlockStep blocking;
-    private final SnapshotSteps snapshots;
-    private final DocumentSteps documents;
-    private final SwitchSteps switching;
-    private final IndexSwitchSteps indexSwitch;
-    private final RollBackSteps rollBack;
 
     MigrationWorkflow(
             WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, TargetClusters connections) {
         this.context = new MigrationContext(run, references, connections);
-        this.starting = new StartStep(context);
-        this.catchUp = new CatchUpSteps(context);
-        this.blocking = new BlockStep(context);
-        this.snapshots = new SnapshotSteps(context, catchUp);
-        this.documents = new DocumentSteps(context, catchUp);
-        this.switching = new SwitchSteps(context);
-        this.indexSwitch = new IndexSwitchSteps(context);
-        this.rollBack = new RollBackSteps(context);
     }
 
     @Override
@@ -91,12 +73,11 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
     }
 
     private void step() {
-        boolean replacesIndex = context.spec().replacesIndex();
-        if (replacesIndex && indexSwitch.continuesAfterSwitch()) {
+        if (context.cutover().continuesAfterSwitch()) {
             return;
         }
         if (context.phase() == null && context.spec().onlyChecks()) {
-            starting.start();
+            new StartStep(context).start();
             return;
         }
         if (context.phase() == null
@@ -114,30 +95,14 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
         }
         context.check();
         switch (context.phase()) {
-            case null -> starting.start();
-            case Registering -> snapshots.registerRepository();
-            case Snapshotting -> snapshots.takeFirstSnapshot();
-            case Restoring -> snapshots.restoreFirstSnapshot();
-            case Copying -> documents.copyAll();
-            case Waiting -> {
-                if (!context.spec().copiesDocuments() || documents.watchCopies()) {
-                    catchUp.waitForCutover();
-                }
-            }
-            case CatchUpCopying -> documents.copyChanges();
-            case DeltaCopying -> documents.copyLastChanges();
-            case CatchUpSnapshotting -> snapshots.takeSnapshotOfChanges();
-            case CatchUpRestoring -> snapshots.restoreChanges();
-            case Blocking -> blocking.blockWrites();
-            case DeltaSnapshotting -> snapshots.takeLastSnapshot();
-            case DeltaRestoring -> snapshots.restoreLastSnapshot();
-            case Reopening -> rollBack.interruptCutover();
-            case Phase phase when replacesIndex && phase == Phase.Switching -> indexSwitch.moveAliases();
-            case Phase phase when replacesIndex && phase == Phase.StartingPolicies -> indexSwitch.finish();
-            case Switching -> switching.switchApplication();
-            case StartingPolicies -> switching.startPolicies();
-            case RollingBack -> rollBack.rollBack();
+            case null -> new StartStep(context).start();
+            case Blocking -> new BlockStep(context).blockWrites();
+            case Reopening -> new RollBackSteps(context).interruptCutover();
+            case Switching -> context.cutover().switchApplication();
+            case StartingPolicies -> context.cutover().finish();
+            case RollingBack -> new RollBackSteps(context).rollBack();
             case Switched, Ended -> throw new IllegalStateException("the Migration has finished");
+            default -> context.method().step(context.phase());
         }
     }
 
@@ -155,7 +120,10 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The pause before the next attempt. It ends no later than the time for which writes can be blocked. */
     private Duration pause(WaitingException why) {
-        Duration pause = usualPause(why.reason());
+        Duration pause = context.method()
+                .pause(why.reason())
+                .or(() -> context.cutover().pause(why.reason()))
+                .orElseGet(() -> usualPause(why.reason()));
         return context.timeToInterruption()
                 .filter(left -> left.compareTo(pause) < 0)
                 .orElse(pause);
@@ -163,14 +131,7 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     private Duration usualPause(Reason reason) {
         if (NEEDS_USER.contains(reason)) {
-            boolean hasCopies = context.spec().copiesDocuments() && context.phase() == Phase.Waiting;
-            return hasCopies ? DocumentSteps.WATCH : Duration.ofHours(1);
-        }
-        if (DocumentSteps.RUNNING.contains(reason)) {
-            return DocumentSteps.POLL;
-        }
-        if (context.spec().replacesIndex() && ConnectionReason.Unauthorized.equals(reason)) {
-            return PAUSE_FOR_ROLES;
+            return Duration.ofHours(1);
         }
         // Before the start, a cluster that does not answer ends the checks early.
         boolean readsAll = context.phase() == null

@@ -5,7 +5,6 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.plan.MarkedIndicesRule;
-import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -32,7 +31,7 @@ final class RollBackSteps {
             keepSecretsIfPossible();
         }
         openSource();
-        removeAliases();
+        context.cutover().undoSwitch();
         boolean mayHaveWrites = context.status().switchedAt() != null && context.move() == Cutover.Move.RollBack;
         context.write(context.report().rolledBack(mayHaveWrites ? new TargetWrites(context).remark() : ""));
     }
@@ -69,14 +68,6 @@ final class RollBackSteps {
         }
     }
 
-    /** Removes the aliases that the switch has created on the target. */
-    void removeAliases() {
-        if (context.status().switchedAt() != null && !context.spec().replacesIndex()) {
-            context.clusters().removeAliases(context.spec().cutover().aliases());
-            context.mark(MigrationMark.State.Open, context.clusters().target());
-        }
-    }
-
     /**
      * Allows writes to these indices, writes the status, and then releases the Secrets. They are needed until the
      * status says that the source accepts writes.
@@ -85,7 +76,7 @@ final class RollBackSteps {
         List<String> kept = List.of();
         if (!context.status().blockedIndices().isEmpty()) {
             kept = context.clusters().allowWrites(indices);
-            context.mark(MigrationMark.State.Open, context.clusters().source());
+            context.cutover().markOpen();
         }
         context.write(open.apply(
                 kept.isEmpty()

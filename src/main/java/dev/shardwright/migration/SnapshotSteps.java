@@ -1,37 +1,131 @@
 package dev.shardwright.migration;
 
 import dev.shardwright.api.snapshot.CatchUpStatus;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.FailedException;
+import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
+import dev.shardwright.migration.plan.check.EngineRule;
+import dev.shardwright.migration.plan.check.LocationRule;
+import dev.shardwright.migration.plan.check.MigrationFindings;
+import dev.shardwright.migration.plan.check.SelectionRule;
+import dev.shardwright.migration.plan.check.TakenNamesRule;
 import dev.shardwright.migration.snapshots.CopyCheck;
 import dev.shardwright.snapshot.verification.Counts;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The rounds of a Migration that copies snapshots. Each takes a Snapshot on the source, and restores it on the target. */
-final class SnapshotSteps {
+final class SnapshotSteps implements CopyMethod {
     private static final int MOST_FAILURES = 3;
+    private static final Set<String> LICENSES_WITH_ARCHIVES = Set.of("enterprise", "trial");
 
     private final MigrationContext context;
     private final CatchUpSteps catchUp;
 
-    SnapshotSteps(MigrationContext context, CatchUpSteps catchUp) {
+    SnapshotSteps(MigrationContext context) {
         this.context = context;
-        this.catchUp = catchUp;
+        this.catchUp = new CatchUpSteps(context);
     }
 
-    void registerRepository() {
+    @Override
+    public void check(MigrationPreflight preflight, MigrationPreflight.Both both) {
+        MigrationSpec spec = context.spec();
+        Migration migration = context.migration();
+        MigrationFindings findings = preflight.findings();
+        preflight.check(() -> new EngineRule(spec, both.source(), both.target())
+                .check(both.selection().indices(), this::hasArchives, findings));
+        new SelectionRule(spec, both.selection()).checkForSnapshots(findings);
+        preflight.check(() -> context.requireHotIndices(both.indices()));
+        preflight.check(() -> new TakenNamesRule(
+                        migration,
+                        both.indices().copies(spec),
+                        MigrationClusters.namesIn(context.clusters().target()))
+                .check(findings));
+        LocationRule.conflict(migration, context.references().repositories(migration))
+                .ifPresent(message -> findings.obstacle(MigrationReason.NameTaken, message));
+    }
+
+    private boolean hasArchives() {
+        return context.clusters()
+                .target()
+                .ask(DataApi::features)
+                .license()
+                .map(LICENSES_WITH_ARCHIVES::contains)
+                .orElse(true);
+    }
+
+    @Override
+    public MigrationStatus started() {
+        return context.report().started(Phase.Registering);
+    }
+
+    @Override
+    public Phase catchUpPhase() {
+        return Phase.CatchUpSnapshotting;
+    }
+
+    @Override
+    public Phase lastPhase() {
+        return Phase.DeltaSnapshotting;
+    }
+
+    @Override
+    public void step(Phase phase) {
+        switch (phase) {
+            case Registering -> registerRepository();
+            case Snapshotting -> takeFirstSnapshot();
+            case Restoring -> restoreFirstSnapshot();
+            case Waiting -> catchUp.waitForCutover();
+            case CatchUpSnapshotting -> takeSnapshotOfChanges();
+            case CatchUpRestoring -> restoreChanges();
+            case DeltaSnapshotting -> takeLastSnapshot();
+            case DeltaRestoring -> restoreLastSnapshot();
+            default -> throw new IllegalStateException("a copy by snapshots has no phase " + phase);
+        }
+    }
+
+    @Override
+    public void requireRounds(SourceIndices source) {
+        source.requireNoStreams();
+    }
+
+    @Override
+    public void requireTransport() {
+        context.round().requireRepositories();
+    }
+
+    @Override
+    public Optional<String> changedIndex() {
+        return context.copies().changedIndex();
+    }
+
+    @Override
+    public Set<String> created() {
+        return context.copies().created();
+    }
+
+    @Override
+    public Message afterSwitch() {
+        return context.policies().start();
+    }
+
+    private void registerRepository() {
         // The application may wait for its Service, and the repositories can need a restart of the target.
         context.createService();
         context.round().requireRepositories();
@@ -44,12 +138,12 @@ final class SnapshotSteps {
         context.next(context.report().at(Phase.Snapshotting));
     }
 
-    void takeFirstSnapshot() {
+    private void takeFirstSnapshot() {
         context.round().snapshot();
         context.next(context.report().at(Phase.Restoring));
     }
 
-    void restoreFirstSnapshot() {
+    private void restoreFirstSnapshot() {
         Restore restore = context.round().restore();
         Message remark = Message.NONE;
         if (context.spec().cutover() == null) {
@@ -63,7 +157,7 @@ final class SnapshotSteps {
     }
 
     /** If the snapshot is not complete, another one is taken. This is safe, because the source has all data. */
-    void takeSnapshotOfChanges() {
+    private void takeSnapshotOfChanges() {
         Snapshot snapshot;
         try {
             snapshot = context.round().snapshot();
@@ -75,10 +169,10 @@ final class SnapshotSteps {
             if (CatchUp.currentRound(context.migration()) - CatchUp.lastRound(context.migration()) >= MOST_FAILURES) {
                 throw e;
             }
-            context.next(context.report().catchUpSnapshotting(context.catchUp()));
+            catchUp.beginRound(context.catchUp());
             return;
         }
-        if (context.hasSwitchedBefore()) {
+        if (context.cutover().hasSwitchedBefore()) {
             return;
         }
         Counts counts = context.copies().counts(snapshot);
@@ -88,23 +182,23 @@ final class SnapshotSteps {
     }
 
     /** Decides from the duration of the round whether writes can be blocked now. */
-    void restoreChanges() {
+    private void restoreChanges() {
         Restore restore = context.round().restore();
         catchUp.requireReadyForCutover();
         Instant ended = Timestamps.parse(restore.getStatus().finishedAt()).orElse(context.now());
         CatchUpStatus round =
                 CatchUp.measured(context.migration(), context.round().findSnapshot(), ended);
         if (CatchUp.isOutdated(ended, context.now())) {
-            context.next(context.report().catchUpSnapshotting(CatchUp.restarted(round)));
+            catchUp.beginRound(CatchUp.restarted(round));
             return;
         }
         catchUp.decideAfter(round);
     }
 
     /** The last snapshot must have exactly the documents of the source. */
-    void takeLastSnapshot() {
+    private void takeLastSnapshot() {
         Counts counts = context.copies().counts(context.round().snapshot());
-        if (context.hasSwitchedBefore()) {
+        if (context.cutover().hasSwitchedBefore()) {
             return;
         }
         Optional<String> changed = CopyCheck.inexactIndex(counts);
@@ -118,7 +212,7 @@ final class SnapshotSteps {
     }
 
     /** The last check before the switch: the documents were compared, and nothing was written since the snapshot. */
-    void restoreLastSnapshot() {
+    private void restoreLastSnapshot() {
         Restore restore = context.round().restore();
         Condition compared = MigrationStatusFactory.resultOf(restore);
         if (!MigrationReason.Verified.isOf(compared)) {
@@ -128,7 +222,7 @@ final class SnapshotSteps {
         SourceIndices source = context.source();
         if (context.reopens(MigrationReason.TargetNotPrepared, context.target().prepare(source))
                 || context.reopens(
-                        MigrationReason.AliasConflict, context.aliases().conflict(source, context.created()))) {
+                        MigrationReason.AliasConflict, context.aliases().conflict(source, created()))) {
             return;
         }
         List<PendingPolicy> policies = context.policies().pending(source);

@@ -23,12 +23,8 @@ final class StartStep {
         if (problem.isPresent()) {
             throw new WaitingException(MigrationReason.InvalidSpec, problem.get());
         }
-        if (!context.spec().onlyChecks()) {
-            if (context.spec().replacesIndex()) {
-                context.documents().takeBackEarlierAttempt();
-            } else if (context.continuesAs(context.earlier().status())) {
-                return;
-            }
+        if (!context.spec().onlyChecks() && context.cutover().continuesEarlierAttempt()) {
+            return;
         }
         MigrationStatus started = new MigrationPreflight(context).require();
         Map<String, String> annotations = new HashMap<>(Origin.annotation(context.migration()));

@@ -273,8 +273,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     private boolean isUnwanted() {
-        return migration.getSpec().replacesIndex()
-                || IgnoredSettings.of(migration.getSpec()).contains(POLICY);
+        return IgnoredSettings.of(migration.getSpec()).contains(POLICY);
     }
 
     private IndexRenaming renamed() {

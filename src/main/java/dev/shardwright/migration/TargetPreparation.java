@@ -89,9 +89,6 @@ record TargetPreparation(
      */
     Optional<Message> prepare(SourceIndices source) {
         Migration migration = run.resource();
-        if (migration.getSpec().replacesIndex()) {
-            return Optional.empty();
-        }
         Optional<String> problem = problem(migration.getSpec());
         if (problem.isPresent()) {
             throw new WaitingException(MigrationReason.InvalidSpec, problem.get());

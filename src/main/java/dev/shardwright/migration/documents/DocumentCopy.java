@@ -51,15 +51,15 @@ public final class DocumentCopy {
         this.source = source;
         this.target = target;
         this.workers = workers;
-        String index = workers.job().controlIndex();
-        // The next Migration for the same new index must find a template that this one has left.
-        String template = migration.getSpec().replacesIndex()
-                ? NoUserData.MIGRATION
-                        + Digest.shortOf(migration.getSpec().newIndex().name())
-                : index;
-        this.control = new ControlIndex(target, index, template);
         this.wanted = new WantedCopies(migration.getSpec(), source, new VectorRule(() -> target.ask(DataApi::identity)
                 .version()));
+        String index = workers.job().controlIndex();
+        // The next Migration for the same new index must find a template that this one has left.
+        String template = wanted.followSource()
+                ? index
+                : NoUserData.MIGRATION
+                        + Digest.shortOf(migration.getSpec().newIndex().name());
+        this.control = new ControlIndex(target, index, template);
     }
 
     /**
@@ -83,7 +83,7 @@ public final class DocumentCopy {
             obstacles.add("the target runs " + server.version()
                     + ", and method Documents needs version 8 or later: upgrade it");
         }
-        if (migration.getSpec().replacesIndex()) {
+        if (!wanted.followSource()) {
             Findings found = new NewIndexCheck(target, wanted)
                     .of(migration.getSpec().indices().getFirst(), server);
             indexSwitch().obstacle().ifPresent(obstacles::add);
@@ -218,12 +218,6 @@ public final class DocumentCopy {
      * @return false if that was denied, so that there is no order
      */
     public boolean order(int number, CopyOrder.Task task, Predicate<LostCopies> mayCopyAgain) {
-        if (migration.getSpec().replacesIndex()) {
-            refuse(indexSwitch().conflict().stream().toList());
-            if (task != CopyOrder.Task.Finish) {
-                takeBackEarlierAttempt();
-            }
-        }
         Selection selection = wanted.selection();
         CopyObstacles.tooMany(selection).ifPresent(why -> refuse(List.of(why)));
         List<WantedCopy> copies = wanted.of(selection).stream()
@@ -235,7 +229,7 @@ public final class DocumentCopy {
         CopyUpdates updates = new CopyUpdates(target, control, view);
         List<WantedCopy> due = copies.stream().filter(updates::isDue).toList();
         for (WantedCopy copy : due) {
-            if (migration.getSpec().replacesIndex()) {
+            if (!wanted.followSource()) {
                 // The documents that it has were indexed under the earlier definition.
                 lost = lost.with(copy.target(), "its templates have changed, or it was closed");
             } else if (!updates.update(copy)) {
@@ -252,7 +246,7 @@ public final class DocumentCopy {
             }
         });
         CopyLedger prepared = new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view())
-                .prepare(copies, !migration.getSpec().replacesIndex());
+                .prepare(copies, wanted.followSource());
         if (task == CopyOrder.Task.Compare) {
             handOver().noteWriteBlocks(copies);
         }
@@ -300,12 +294,13 @@ public final class DocumentCopy {
                 copy.translation().tracksChanges(),
                 copy.target(),
                 entry.targetUuid(),
-                !entry.own() || migration.getSpec().replacesIndex(),
+                !entry.own() || !wanted.followSource(),
                 copy.source().revision(),
                 ledger.historiesOf(entry));
     }
 
-    private static void refuse(List<String> obstacles) {
+    /** Lets the workflow wait if there are obstacles. */
+    public static void refuse(List<String> obstacles) {
         if (!obstacles.isEmpty()) {
             throw new WaitingException(
                     MigrationReason.CannotCopy,

@@ -30,6 +30,11 @@ import java.util.stream.Collectors;
 
 /** Reads what the selected indices of the source become on the target. */
 record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors) {
+    /** Whether the copies get the mappings, settings and aliases of their sources. A declared index has its own. */
+    boolean followSource() {
+        return spec.newIndex() == null;
+    }
+
     Selection selection() {
         return source.require(
                 api -> Selection.on(api, TestCopies.excludedFrom(spec.indices()), Selection::followingIlm));
@@ -42,7 +47,7 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
 
     /** The copies of only those selected indices that are needed, so that no other mappings are read. */
     List<WantedCopy> of(Selection selection, Predicate<String> isNeeded) {
-        if (spec.replacesIndex()) {
+        if (!followSource()) {
             return replacement(selection, isNeeded);
         }
         IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));

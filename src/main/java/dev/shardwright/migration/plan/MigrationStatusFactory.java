@@ -18,7 +18,6 @@ import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
-import dev.shardwright.migration.documents.resources.CopyJob;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,11 +69,8 @@ public final class MigrationStatusFactory {
     }
 
     /** The Migration is about to make its first change. */
-    public MigrationStatus started() {
-        MigrationStatusBuilder started = next().startedAt(text());
-        return copiesDocuments()
-                ? at(started.controlIndex(new CopyJob(migration).controlIndex()), Phase.Copying)
-                : at(started, Phase.Registering);
+    public MigrationStatus started(Phase first) {
+        return at(next().startedAt(text()), first);
     }
 
     /** The first copy is complete. The Migration ends here if there is no cutover. */
@@ -119,12 +115,10 @@ public final class MigrationStatusFactory {
     // ---- rounds while the source accepts writes
 
     /** The next round starts. Earlier rounds show how long writes will be blocked. */
-    public MigrationStatus catchUpSnapshotting(CatchUpStatus progress) {
+    public MigrationStatus catchingUp(Phase phase, CatchUpStatus progress) {
         CatchUpStatus next =
                 new CatchUpStatus(progress.round(), text(), progress.bytes(), progress.expectedBlockSeconds(), null);
-        return at(
-                next().round(CatchUp.currentRound(migration) + 1).catchUp(next),
-                copiesDocuments() ? Phase.CatchUpCopying : Phase.CatchUpSnapshotting);
+        return at(next().round(CatchUp.currentRound(migration) + 1).catchUp(next), phase);
     }
 
     /** The earlier rounds were short enough to block writes. */
@@ -165,8 +159,8 @@ public final class MigrationStatusFactory {
         return at(next().blockedAt(since).blockedIndices(List.copyOf(all)), Phase.Blocking);
     }
 
-    public MigrationStatus deltaSnapshotting(int round) {
-        return at(next().round(round), copiesDocuments() ? Phase.DeltaCopying : Phase.DeltaSnapshotting);
+    public MigrationStatus lastRound(Phase phase, int round) {
+        return at(next().round(round), phase);
     }
 
     /** The index was written to since it was counted. So writes to it are blocked, and it is copied again. */
@@ -246,7 +240,7 @@ public final class MigrationStatusFactory {
         return before.removedOnSource().isEmpty()
                 ? ""
                 : ". The source no longer has these indices, which stay on the target without "
-                        + (copiesDocuments() ? "lifecycle policies and without " : "") + "aliases: "
+                        + (migration.getSpec().copiesDocuments() ? "lifecycle policies and without " : "") + "aliases: "
                         + ShortList.of(before.removedOnSource())
                         + ". They are hidden from patterns, and can be incomplete: delete those that you do not need"
                         + (before.removedOnSource().stream().anyMatch(name -> name.startsWith(".ds-"))
@@ -382,10 +376,6 @@ public final class MigrationStatusFactory {
     private CatchUpStatus exceeding(CatchUpStatus progress) {
         return new CatchUpStatus(
                 progress.round(), progress.startedAt(), progress.bytes(), progress.expectedBlockSeconds(), limit());
-    }
-
-    private boolean copiesDocuments() {
-        return migration.getSpec().copiesDocuments();
     }
 
     private int limit() {

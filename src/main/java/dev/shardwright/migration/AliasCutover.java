@@ -1,20 +1,28 @@
 package dev.shardwright.migration;
 
+import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.FailedException;
+import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.migration.MigrationDeletion.Usage;
+import dev.shardwright.migration.access.SourceIndices;
+import dev.shardwright.migration.documents.DocumentCopy;
 import dev.shardwright.migration.documents.IndexSwitch;
+import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The last steps of a Migration within one cluster. The time limit of the block does not end them, because the request
- * that moves the aliases may be on its way.
+ * Puts a new index in the place of an old one in the same cluster, for copyFrom. Markers on both indices show the state.
+ * The new index is declared, so it needs nothing else of the old one, and gets the aliases only with the switch.
  */
-final class IndexSwitchSteps {
+final class AliasCutover implements CutoverSteps {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /**
@@ -23,29 +31,83 @@ final class IndexSwitchSteps {
      */
     private static final Duration CLONE_STARTS = Duration.ofSeconds(30);
 
+    /** The pause while the nodes load the operator's roles for the two indices, which takes some seconds. */
+    private static final Duration PAUSE_FOR_ROLES = Duration.ofSeconds(2);
+
     private final MigrationContext context;
 
-    IndexSwitchSteps(MigrationContext context) {
+    AliasCutover(MigrationContext context) {
         this.context = context;
     }
 
-    /** Goes to the last step if the cluster shows that the aliases were moved, whatever the status says. */
-    boolean continuesAfterSwitch() {
+    @Override
+    public boolean continuesEarlierAttempt() {
+        context.documents().takeBackEarlierAttempt();
+        return false;
+    }
+
+    @Override
+    public boolean continuesAfterSwitch() {
         if (context.phase() == Phase.StartingPolicies
                 || context.spec().onlyChecks()
-                || !context.indexSwitch().isSwitched()) {
+                || !indices().isSwitched()) {
             return false;
         }
         context.write(context.report().at(Phase.StartingPolicies));
         return true;
     }
 
-    void moveAliases() {
-        IndexSwitch indices = context.indexSwitch();
+    @Override
+    public Optional<Duration> pause(Reason reason) {
+        return ConnectionReason.Unauthorized.equals(reason) ? Optional.of(PAUSE_FOR_ROLES) : Optional.empty();
+    }
+
+    @Override
+    public SourceIndices source() {
+        List<String> old = context.spec().indices();
+        SourceIndices source = context.clusters().sourceIndices(old);
+        if (!source.indices().equals(old)) {
+            throw new WaitingException(MigrationReason.CannotCopy, IndexSwitch.notOpen(old.getFirst()));
+        }
+        return source;
+    }
+
+    @Override
+    public void beforeOrder(SourceIndices source, Task task) {
+        DocumentCopy.refuse(indices().conflict().stream().toList());
+        if (task != Task.Finish) {
+            context.documents().takeBackEarlierAttempt();
+        }
+    }
+
+    @Override
+    public Optional<Message> conflict(SourceIndices source, Set<String> own) {
+        return indices().obstacle().map(Message::of);
+    }
+
+    @Override
+    public Optional<String> runningSnapshot() {
+        return indices().runningSnapshot();
+    }
+
+    @Override
+    public void markBlocked() {
+        indices().markBlock();
+    }
+
+    @Override
+    public void markOpen() {
+        indices().unmarkBlock();
+    }
+
+    /** The time limit of the block does not end this step, because the request that moves the aliases may be on its way. */
+    @Override
+    public void switchApplication() {
+        IndexSwitch indices = indices();
         if (reopens(MigrationReason.AliasConflict, indices.conflict()) || reopensAfterChange()) {
             return;
         }
-        context.documents().handOver().beforeSwitch(context.now());
+        context.method().beforeSwitch();
         if (indices.takesOldName()) {
             // A snapshot keeps the old index from being deleted.
             if (reopens(MigrationReason.ClusterChanging, indices.runningSnapshot())) {
@@ -82,7 +144,8 @@ final class IndexSwitchSteps {
     private boolean reopensAfterChange() {
         return reopens(
                 MigrationReason.Blocking,
-                context.changedIndex()
+                context.method()
+                        .changedIndex()
                         .or(context.documents()::outdatedIndex)
                         .map(index -> "index " + index + " has changed since it was counted"));
     }
@@ -94,23 +157,35 @@ final class IndexSwitchSteps {
         return obstacle.isPresent();
     }
 
-    void finish() {
-        context.indexSwitch().finish();
+    @Override
+    public void finish() {
+        indices().finish();
         context.write(context.report().switched(Message.NONE));
     }
 
-    /** Before a deletion: a switch that has begun is finished. Returns whether the aliases are on the new index. */
-    boolean finishIfBegun() {
+    /** A switch that has begun is finished first. */
+    @Override
+    public Usage usage() {
         try {
             if (context.phase() == Phase.Switching && !continuesAfterSwitch()) {
-                moveAliases();
+                switchApplication();
             }
         } catch (FailedException e) {
-            return false;
+            return Usage.Source;
         }
         if (context.phase() == Phase.StartingPolicies) {
             finish();
         }
-        return context.phase() == Phase.Switched;
+        return context.phase() == Phase.Switched ? Usage.Target : Usage.Source;
+    }
+
+    /** After a switch, the ClusterContent names the old index. */
+    @Override
+    public List<String> leftBlocked() {
+        return context.phase() == Phase.Switched ? List.of() : MigrationDeletion.leftBlocked(context.migration());
+    }
+
+    private IndexSwitch indices() {
+        return context.documents().indexSwitch();
     }
 }
