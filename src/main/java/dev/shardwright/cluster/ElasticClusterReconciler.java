@@ -16,6 +16,7 @@ import dev.shardwright.base.kubernetes.status.ErrorReporter;
 import dev.shardwright.cluster.handover.Handovers;
 import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor;
 import dev.shardwright.cluster.recovery.ClusterBackups;
+import dev.shardwright.cluster.recovery.plan.PromotedSnapshot;
 import dev.shardwright.cluster.resources.pod.SuspendedPod;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.publish.StatusPace;
@@ -113,7 +114,8 @@ public final class ElasticClusterReconciler implements Reconciler<ElasticCluster
         directory.connect(context.getPrimaryCache(), signal::changed);
         List<EventSource<?, ElasticCluster>> sources = new ArrayList<>(wired.sources());
         signal.onUpdate((after, before) -> !SuspendedPod.requested(after).equals(SuspendedPod.requested(before))
-                || Handovers.hasNewRequest(after, before));
+                || Handovers.hasNewRequest(after, before)
+                || PromotedSnapshot.hasNewRequest(after, before));
         sources.add(signal);
         return sources;
     }

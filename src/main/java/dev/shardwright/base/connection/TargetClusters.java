@@ -29,6 +29,11 @@ public final class TargetClusters {
         return new TargetCluster(this, lookup, check);
     }
 
+    /** A cluster whose address and credentials the caller has, for some requests. */
+    public TargetCluster at(ClusterEndpoint endpoint) {
+        return at(() -> new LinkState.Usable(endpoint), () -> {});
+    }
+
     DataApi connection(ClusterEndpoint endpoint) {
         return connections.apply(endpoint);
     }

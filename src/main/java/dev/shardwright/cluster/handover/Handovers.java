@@ -3,10 +3,8 @@ package dev.shardwright.cluster.handover;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
-import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.ClusterEndpoint;
-import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.kubernetes.Labels;
@@ -60,7 +58,7 @@ public record Handovers(
                 result.cluster(), result.uuid().orElse(""), result.seen().claims());
         Optional<Integer> request = rule.newRequest();
         if (request.isPresent() && !result.isTooEarly()) {
-            return Optional.of(rule.answer(request.get(), unrest(result), repositories, result.now()));
+            return Optional.of(rule.answer(request.get(), obstacle(result), repositories, result.now()));
         }
         Optional<HandoverStatus> recorded = rule.recorded();
         if (recorded.isEmpty()) {
@@ -79,11 +77,11 @@ public record Handovers(
 
     /** Whether a user has changed a request. An annotation alone causes no reconcile. */
     public static boolean hasNewRequest(ElasticCluster after, ElasticCluster before) {
-        return Stream.of(HandoverStatus.REQUEST, HandoverStatus.GIVE_UP, StandbyStatus.PROMOTE_SNAPSHOT)
+        return Stream.of(HandoverStatus.REQUEST, HandoverStatus.GIVE_UP)
                 .anyMatch(key -> !Labels.annotation(after, key).equals(Labels.annotation(before, key)));
     }
 
-    private Optional<String> unrest(ReconcileResult result) {
+    private Optional<String> obstacle(ReconcileResult result) {
         if (result.awaitsData()) {
             return Optional.of("this cluster serves no client. Run the command for the site that does");
         }
@@ -104,8 +102,8 @@ public record Handovers(
         }
         HandoverStatus position = HandoverProgress.position(stored);
         Predicate<Result> isCurrent = found -> found.from().equals(position);
-        LinkState link = new LinkState.Usable(new ClusterEndpoint(CacheIndex.key(id), result.target(cluster)));
-        HandoverSteps next = new HandoverSteps(cluster, stored, notes, clusters.at(() -> link, () -> {}), api);
+        ClusterEndpoint endpoint = new ClusterEndpoint(CacheIndex.key(id), result.target(cluster));
+        HandoverSteps next = new HandoverSteps(cluster, stored, notes, clusters.at(endpoint), api);
         // The query never changes, so a step that sets the block has ended before one removes it.
         return steps.read(
                         id,

@@ -3,7 +3,6 @@ package dev.shardwright.snapshot.recovery;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.base.connection.ClusterEndpoint;
 import dev.shardwright.base.connection.ConnectionPool;
-import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.cluster.recovery.ClusterBackups;
@@ -28,7 +27,6 @@ public final class RecoveryPauseEnd implements ClusterBackups.PauseEnd {
 
     @Override
     public Map<Paused, String> end(String cluster, Target target, Collection<Paused> parts) {
-        return RecoveryPause.end(
-                clusters.at(() -> new LinkState.Usable(new ClusterEndpoint(cluster, target)), () -> {}), parts);
+        return RecoveryPause.end(clusters.at(new ClusterEndpoint(cluster, target)), parts);
     }
 }

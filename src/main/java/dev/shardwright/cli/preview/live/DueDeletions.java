@@ -7,7 +7,6 @@ import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.ClusterEndpoint;
-import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.data.HttpData;
 import dev.shardwright.base.elasticsearch.target.Target;
@@ -83,10 +82,8 @@ record DueDeletions(
 
     private static List<String> expired(IndexLifecycleSpec spec, Target target) {
         try (HttpData data = new HttpData(target)) {
-            LinkState link =
-                    new LinkState.Usable(new ClusterEndpoint(spec.clusterRef().name(), target));
-            return LifecyclePreview.expired(
-                    spec, new TargetClusters(any -> data).at(() -> link, () -> {}), Instant.now());
+            ClusterEndpoint endpoint = new ClusterEndpoint(spec.clusterRef().name(), target);
+            return LifecyclePreview.expired(spec, new TargetClusters(any -> data).at(endpoint), Instant.now());
         }
     }
 

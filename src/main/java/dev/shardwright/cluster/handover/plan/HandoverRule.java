@@ -65,17 +65,17 @@ public record HandoverRule(ElasticCluster cluster, String uuid, List<PersistentV
     /**
      * The answer to a new request. A refusal is final: a request that waited could block all writes when nobody expects it.
      *
-     * @param unrest why the nodes or indices are not at rest; empty if they are
+     * @param obstacle why the nodes or indices are not at rest; empty if they are
      */
     public HandoverProgress answer(
-            int number, Optional<String> unrest, List<SnapshotRepository> repositories, Instant now) {
+            int number, Optional<String> obstacle, List<SnapshotRepository> repositories, Instant now) {
         RestoreFrom from = cluster.getSpec().restoreFrom();
         HandoverStatus status = HandoverStatusBuilder.builder()
                 .number(number)
                 .startedAt(Timestamps.text(now))
                 .repository(from == null ? null : from.repositoryRef().name())
                 .build();
-        return unrest.or(() -> withoutPlace(from, repositories))
+        return obstacle.or(() -> withoutPlace(from, repositories))
                 .map(why -> HandoverProgress.at(Stage.Refused, status, why))
                 .orElseGet(() -> HandoverProgress.at(Stage.Checking, status, "checking the cluster's settings"));
     }

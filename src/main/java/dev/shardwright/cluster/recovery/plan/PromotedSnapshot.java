@@ -31,6 +31,12 @@ public final class PromotedSnapshot {
                 .map(request -> request.substring(prefix.length()));
     }
 
+    /** Whether a user has changed the annotation, which alone causes no reconcile. */
+    public static boolean hasNewRequest(ElasticCluster after, ElasticCluster before) {
+        return !Labels.annotation(after, StandbyStatus.PROMOTE_SNAPSHOT)
+                .equals(Labels.annotation(before, StandbyStatus.PROMOTE_SNAPSHOT));
+    }
+
     /** The cluster with that name in its spec. */
     public static ElasticCluster addTo(ElasticCluster cluster) {
         RestoreFrom from = cluster.getSpec().restoreFrom();
@@ -38,10 +44,7 @@ public final class PromotedSnapshot {
         if (from == null || name.isEmpty()) {
             return cluster;
         }
-        ElasticCluster named = new ElasticCluster();
-        named.setMetadata(cluster.getMetadata());
-        named.setStatus(cluster.getStatus());
-        named.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
+        return cluster.withSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
                 .restoreFrom(new RestoreFrom(
                         from.repositoryRef(),
                         from.schedule(),
@@ -52,6 +55,5 @@ public final class PromotedSnapshot {
                         from.includeSecurity(),
                         from.follow()))
                 .build());
-        return named;
     }
 }

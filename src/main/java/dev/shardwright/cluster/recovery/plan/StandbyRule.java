@@ -119,13 +119,9 @@ public final class StandbyRule implements RecoverySteps {
 
     private static ElasticCluster withoutFollow(ElasticCluster cluster) {
         RestoreFrom from = cluster.getSpec().restoreFrom();
-        ElasticCluster promoted = new ElasticCluster();
-        promoted.setMetadata(cluster.getMetadata());
-        promoted.setStatus(cluster.getStatus());
-        promoted.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
+        return cluster.withSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
                 .restoreFrom(from == null ? null : from.withoutFollow())
                 .build());
-        return promoted;
     }
 
     @Override
