@@ -83,15 +83,25 @@ elasticsearch_jdk() {
   fi
 }
 
+# unpack_elasticsearch VERSION HOME: the server from Maven Central. It works in the current folder.
+unpack_elasticsearch() {
+  local version=$1 home=$2 java
+  mkdir download
+  (cd download && fetch "$ELASTICSEARCH_ZIP:$version:zip" && "$(newest_jdk)/bin/jar" --extract --file "elasticsearch-$version.zip")
+  mv "download/elasticsearch-$version" "$home"
+  rm -rf download "$home"/bin/*.bat "$home"/bin/*.exe
+  chmod 0755 "$home"/bin/*
+  mkdir -p "$home"/{data,logs,plugins,config/jvm.options.d}
+
+  # What makes it start with less work. Tests start nodes all the time, and hardly use them. Older JDKs cannot change classes.
+  cp "$HERE/elasticsearch/quick-start.options" "$home/config/jvm.options.d/"
+  if [ "${version%%.*}" -ge 8 ] && java=$(jdk 25)/bin/java; then "$java" "$HERE/elasticsearch/QuickStart.java" "$home"; fi
+}
+
 elasticsearch_server() {
   local home=usr/share/elasticsearch version=$1 layout
-  mkdir -p usr/share download
-  (cd download && fetch "$ELASTICSEARCH_ZIP:$version:zip")
-  unzip -q "download/elasticsearch-$version.zip"
-  rm -rf download
-  mv "elasticsearch-$version" $home
-  rm -f $home/bin/*.bat $home/bin/*.exe
-  mkdir -p $home/data $home/logs $home/plugins $home/config/jvm.options.d
+  mkdir -p usr/share
+  unpack_elasticsearch "$version" $home
 
   # What the official image differs in from the zip: settings from the environment, and a log on standard output.
   sed -i 's/^ES_DISTRIBUTION_TYPE=.*/ES_DISTRIBUTION_TYPE=docker/; s/^ES_BUNDLED_JDK=.*/ES_BUNDLED_JDK=true/' $home/bin/elasticsearch-env
@@ -100,12 +110,7 @@ elasticsearch_server() {
   [ "${version%%.*}" -ge 8 ] || layout='s/@LAYOUT@/ESJsonLayout/; s/@KEY@/type_name/; s/@VALUE@/server/'
   sed "$layout" "$HERE/elasticsearch/log4j2.properties" >$home/config/log4j2.properties
 
-  # What makes it start with less work. Tests start nodes all the time, and hardly use them.
-  cp "$HERE/elasticsearch/quick-start.options" $home/config/jvm.options.d/
-  [ "${version%%.*}" -lt 8 ] || "$(jdk 25)/bin/java" "$HERE/elasticsearch/QuickStart.java" $home
-
   elasticsearch_owners
-  chmod 0755 $home/bin/*
 }
 
 # elasticsearch_archives LAYER...: starts a node from these layers; the classes that it loads, and those of the program that
@@ -141,15 +146,24 @@ elasticsearch_archives() {
   elasticsearch_owners
 }
 
-# elasticsearch_modules_plugin VERSION SERVER-LAYER: compiled against the server itself.
+# elasticsearch_modules_plugin VERSION SERVER-LAYER
 elasticsearch_modules_plugin() {
-  local home=usr/share/elasticsearch version=$1 plugin=usr/share/elasticsearch/plugins/shardwright-test-modules compiler service feature release=17
-  compiler=$(jdk 25)/bin
-  [ "${version%%.*}" -lt 9 ] || release=21
-  mkdir -p $plugin server classes
+  local home=usr/share/elasticsearch
+  mkdir server
   tar --extract --file "$2" --directory server ./$home/lib
-  rm -rf server/$home/lib/*/
-  "$compiler/java" -XX:TieredStopAtLevel=1 "$HERE/elasticsearch/CompilePlugin.java" "$MODULES_PLUGIN" server/$home/lib $release classes
+  compile_modules_plugin "$1" server/$home/lib $home/plugins
+  rm -rf server
+  elasticsearch_owners
+}
+
+# compile_modules_plugin VERSION LIB PLUGINS: compiled against the server's folder lib. It works in the current folder.
+compile_modules_plugin() {
+  local version=$1 plugin=$3/shardwright-test-modules compiler service feature release=17
+  compiler=$(newest_jdk)/bin
+  [ "${version%%.*}" -lt 9 ] || release=21
+  mkdir -p "$plugin" jars classes
+  cp "$2"/*.jar jars/
+  "$compiler/java" -XX:TieredStopAtLevel=1 "$HERE/elasticsearch/CompilePlugin.java" "$MODULES_PLUGIN" jars $release classes
   # A plugin can register only one feature. So each further feature is a plugin with the same classes and another main class.
   for feature in Enrich Kibana; do
     mkdir "$plugin-${feature,}"
@@ -161,10 +175,9 @@ elasticsearch_modules_plugin() {
   service=$("$compiler/javap" -cp classes dev.shardwright.e2e.modules.FileSettings | sed -n 's/.* implements \(.*\) {/\1/p')
   mkdir -p classes/META-INF/services
   [ -z "$service" ] || echo dev.shardwright.e2e.modules.FileSettings >"classes/META-INF/services/$service"
-  "$compiler/jar" --create --file $plugin/shardwright-test-modules.jar --date 1980-01-01T00:00:02Z -C classes .
-  sed "s/@VERSION@/$version/; s/@JAVA@/$release/" "$MODULES_PLUGIN/plugin-descriptor.properties" >$plugin/plugin-descriptor.properties
-  rm -rf server classes
-  elasticsearch_owners
+  "$compiler/jar" --create --file "$plugin/shardwright-test-modules.jar" --date 1980-01-01T00:00:02Z -C classes .
+  sed "s/@VERSION@/$version/; s/@JAVA@/$release/" "$MODULES_PLUGIN/plugin-descriptor.properties" >"$plugin/plugin-descriptor.properties"
+  rm -rf jars classes
 }
 
 # elasticsearch_s3_plugin VERSION SERVER-LAYER: compiled against the server itself.

@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  * Kubernetes for the workflows of all kinds, with one cluster. Requests to its API server go
  * through the simulated network.
  */
-public final class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKubernetes {
+public class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKubernetes {
     private static final ClusterEndpoint ENDPOINT = new ClusterEndpoint(
             "ns/es", Target.outside(BaseUrl.of("https://es:9200"), new Authentication.None(), new Trust.Public()));
     public static final LinkState FOUND = new LinkState.Usable(ENDPOINT);

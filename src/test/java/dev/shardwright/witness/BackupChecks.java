@@ -93,9 +93,12 @@ final class BackupChecks {
 
     /** The snapshots in a repository, each with its name, UUID, state and indices. */
     static JsonNode snapshotsIn(Kubernetes kubernetes, PlainObject repository) {
-        String path = "/_snapshot/" + repository.text("/status/repository") + "/_all?verbose=false";
         return Service.of(kubernetes, kubernetes.clusterOf(repository))
-                .ask(elastic -> elastic.get(path))
+                .ask(elastic -> snapshotsIn(elastic, repository));
+    }
+
+    static JsonNode snapshotsIn(Http elastic, PlainObject repository) {
+        return elastic.get("/_snapshot/" + repository.text("/status/repository") + "/_all?verbose=false")
                 .path("snapshots");
     }
 }

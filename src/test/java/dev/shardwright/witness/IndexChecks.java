@@ -53,8 +53,11 @@ final class IndexChecks {
 
     /** The rules must not break searches by the names that they match. */
     static void managedIndicesAnswer(Kubernetes kubernetes, PlainObject lifecycle) {
+        Service.of(kubernetes, kubernetes.clusterOf(lifecycle)).useOne(elastic -> searchManaged(elastic, lifecycle));
+    }
+
+    static void searchManaged(Http elastic, PlainObject lifecycle) {
         String patterns = String.join(",", Json.texts(lifecycle.at("/spec/indices")));
-        Service.of(kubernetes, kubernetes.clusterOf(lifecycle))
-                .useOne(elastic -> elastic.count("/" + patterns + "/_count?ignore_unavailable=true"));
+        elastic.count("/" + patterns + "/_count?ignore_unavailable=true");
     }
 }

@@ -17,10 +17,13 @@ final class RestoreCheck {
         }
         PlainObject repository = kubernetes.get("SnapshotRepository", restore.namespace(), name);
         PlainObject cluster = kubernetes.clusterOf(restore.at("/spec").has("clusterRef") ? restore : repository);
+        Service.of(kubernetes, cluster).useOne(elastic -> search(elastic, restore));
+    }
+
+    static void search(Http elastic, PlainObject restore) {
         String path = "/_snapshot/%s/%s?verbose=false"
                 .formatted(restore.text("/status/repository"), restore.text("/status/snapshot"));
-        Service.of(kubernetes, cluster)
-                .useOne(elastic -> search(elastic, restore, elastic.get(path).at("/snapshots/0/indices")));
+        search(elastic, restore, elastic.get(path).at("/snapshots/0/indices"));
     }
 
     /** Indices of data streams and of Elasticsearch itself begin with a dot. They have rules of their own. */

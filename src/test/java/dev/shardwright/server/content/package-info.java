@@ -1,0 +1,2 @@
+/** ClusterContents and their copies of indices. */
+package dev.shardwright.server.content;

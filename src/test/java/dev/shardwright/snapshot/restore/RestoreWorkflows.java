@@ -1,0 +1,36 @@
+package dev.shardwright.snapshot.restore;
+
+import dev.shardwright.api.snapshot.BackupEventReason;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.kubernetes.status.EventWriter;
+import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
+import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
+import dev.shardwright.server.KindWorkflows;
+import dev.shardwright.snapshot.steps.OwnObjects;
+import java.util.Optional;
+
+/** What {@link RestoreReconciler} runs. */
+public final class RestoreWorkflows {
+    private RestoreWorkflows() {}
+
+    public static KindWorkflows<Restore, RestoreStatus> of(WorkflowKubernetes kubernetes, TargetClusters clusters) {
+        RestoreReferences references = new RestoreReferences(kubernetes);
+        return new KindWorkflows<>(
+                Restore.class,
+                resource -> resource.onlyRecordsDrill()
+                        || (resource.hasFinished()
+                                && FinishedWorkflow.isDone(
+                                        resource, resource.getStatus().observedGeneration())),
+                () -> run -> run.resource().hasFinished()
+                        ? RestoreHistory.finished(run, references, clusters)
+                        : new RestoreWorkflow(run, references, clusters, new OwnObjects(kubernetes.api())),
+                Optional.of(run -> new RestoreDeletion(
+                        run,
+                        references,
+                        clusters,
+                        (resource, what) -> kubernetes.writeEvent(
+                                resource, EventWriter.Type.Warning, BackupEventReason.LeftBehind, what))));
+    }
+}
