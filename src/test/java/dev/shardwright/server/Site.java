@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -57,6 +58,7 @@ public final class Site implements AutoCloseable {
     private final UserLogins users = new UserLogins(kubernetes, clock);
     private final JobPods pods = new JobPods(kubernetes, clock);
     private final Map<String, Runnable> beforeRequests = new ConcurrentHashMap<>();
+    private Consumer<String> beforeEachRequest = method -> {};
     private SiteOperator operator;
     private boolean hasRealPauses;
 
@@ -97,6 +99,11 @@ public final class Site implements AutoCloseable {
     /** The superuser of a second server. The first call starts it, and makes it the ElasticCluster {@value #OTHER}. */
     public ServerClient other() {
         return connect(OTHER);
+    }
+
+    /** The version of the servers, such as 9.5.3. */
+    public String version() {
+        return ServerProcess.of(CLUSTER).version();
     }
 
     /** A place for a repository of the type fs, which both servers can use. */
@@ -293,6 +300,11 @@ public final class Site implements AutoCloseable {
         beforeRequests.put(method, action);
     }
 
+    /** The same for all methods. The action gets the name. */
+    public void beforeEachRequest(Consumer<String> action) {
+        beforeEachRequest = action;
+    }
+
     /** Ends the pods of all Jobs, or lets new ones start. */
     public void suspendJobs(boolean suspended) {
         pods.suspend(suspended);
@@ -300,11 +312,12 @@ public final class Site implements AutoCloseable {
 
     private void startOperator() {
         operator = new SiteOperator(
-                kubernetes,
-                new OperatorPod(namespace, "operator"),
-                clock,
-                this::shortened,
-                method -> Optional.ofNullable(beforeRequests.get(method)).ifPresent(Runnable::run));
+                kubernetes, new OperatorPod(namespace, "operator"), clock, this::shortened, this::announce);
+    }
+
+    private void announce(String method) {
+        beforeEachRequest.accept(method);
+        Optional.ofNullable(beforeRequests.get(method)).ifPresent(Runnable::run);
     }
 
     /** A workflow must expect that a pause ends early, as it does after each change. */
