@@ -1,5 +1,6 @@
 package dev.shardwright.api;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @JsonClassDescription("An Elasticsearch cluster.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("elasticclusters")
 @ShortNames("esc")
 @Categories("shardwright")
 @ValidationRule(

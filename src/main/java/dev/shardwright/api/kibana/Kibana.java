@@ -1,5 +1,6 @@
 package dev.shardwright.api.kibana;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         "Kibana for one Elasticsearch cluster. It starts when the cluster answers, and follows its version.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("kibanas")
 @ShortNames("eskb")
 @Categories("shardwright")
 @ValidationRule(

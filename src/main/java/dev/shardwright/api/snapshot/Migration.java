@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         "Copies documents from one cluster to another by snapshots or one by one, compares them, and can switch the application to the target.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("migrations")
 @ShortNames("esmig")
 @Categories("shardwright")
 @ValidationRule(

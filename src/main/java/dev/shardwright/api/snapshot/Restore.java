@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import dev.shardwright.api.StandbyStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " documents is as expected. The message names indices that could not be compared.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("restores")
 @ShortNames("esrestore")
 @Categories("shardwright")
 @ValidationRule(

@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         + " each index were counted, so that a Restore can compare them.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("snapshots")
 @ShortNames("essnap")
 @Categories("shardwright")
 @AdditionalPrinterColumn(name = "Repository", jsonPath = ".spec.repositoryRef.name")

@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " to it and read from it (with readOnly: read from it).")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("snapshotrepositories")
 @ShortNames("esrepo")
 @Categories("shardwright")
 @ValidationRule(

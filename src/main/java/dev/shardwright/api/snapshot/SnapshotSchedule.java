@@ -1,5 +1,6 @@
 package dev.shardwright.api.snapshot;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
         "Takes snapshots at fixed times, deletes old ones, and can restore the newest one regularly to test it.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("snapshotschedules")
 @ShortNames("essched")
 @Categories("shardwright")
 @ValidationRule(

@@ -1,5 +1,6 @@
 package dev.shardwright.api.user;
 
+import io.fabric8.kubernetes.model.annotation.Plural;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -17,6 +18,7 @@ import java.util.Objects;
                 + " the certificate authority to one Secret, and keeps them valid.")
 @Group("shardwright.dev")
 @Version("v1alpha1")
+@Plural("elasticusers")
 @ShortNames("esuser")
 @Categories("shardwright")
 @ValidationRule(

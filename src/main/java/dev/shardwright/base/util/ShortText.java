@@ -1,11 +1,14 @@
 package dev.shardwright.base.util;
 
+import java.util.regex.Pattern;
 /**
  * Shortens the texts of other programs for messages. Such texts begin with what has failed, and often end with the
  * cause, so {@link #of} leaves out their middle.
  */
 public final class ShortText {
     private static final String GAP = " … ";
+
+    private static final Pattern BREAKS = Pattern.compile("[\\p{C}\\u2028\\u2029\\s]+");
 
     private ShortText() {}
 
@@ -28,7 +31,7 @@ public final class ShortText {
 
     /** The text in one line, without control characters. If it is too long, its middle is left out. */
     public static String of(String text, int longest) {
-        String line = text.replaceAll("[\\p{C}\\u2028\\u2029\\s]+", " ").strip();
+        String line = BREAKS.matcher(text).replaceAll(" ").strip();
         if (line.length() <= longest) {
             return line;
         }
