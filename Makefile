@@ -8,6 +8,7 @@ export JAVA_HOME = $(shell dev/jdk)
 # Maven 3 itself still calls what newer JDKs warn of.
 export MAVEN_OPTS ?= -Dsun.misc.unsafe.memory.access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 MVN := dev/maven -q
+COMMA := ,
 
 VERSION := $(shell sed -n 's:.*<version>\(.*\)</version>.*:\1:p' pom.xml | head -1)
 IMAGE ?= ghcr.io/shardwright/shardwright:dev
@@ -22,15 +23,20 @@ demo: ## Starts Kubernetes, the operator and a five-node Elasticsearch, and take
 	@IMAGE=$(IMAGE) JAR=$(JAR) dev/demo
 
 .PHONY: test
-test: ## Runs all tests that need no running pods: unit tests, simulations, and tests on a real API server
-	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)'
+test: ## Runs the tests that need no pods: unit tests, a share of the simulations, and tests on real servers
+	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)' FULL=
+
+.PHONY: test-full
+test-full: ## Runs make test with all stories, all cases of each matrix, and the tests with the tag full
+	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)' FULL=true
 
 # The tests run for long enough to gain from the optimizing compiler, which argLine in pom.xml turns off.
 .PHONY: test-here
 test-here: kube browser
 	@dev/timed compile $(MVN) test-compile
-	@dev/timed tests dev/maven surefire:test $(if $(WITHOUT),-DexcludedGroups=$(WITHOUT)) -DargLine=-XX:+UseSerialGC -Dtest.times=target/times/classes.txt
-	@. dev/versions && dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
+	@dev/timed tests dev/maven surefire:test -DexcludedGroups=$(or $(WITHOUT),none)$(if $(FULL), -Dtests.all=true,$(COMMA)full) \
+	  -DargLine=-XX:+UseSerialGC -Dtest.times=target/times/classes.txt
+	@. dev/versions && TESTS=KubernetesVersionTest dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 	@head -11 target/times/classes.txt
 
 .PHONY: test-kubernetes
@@ -48,12 +54,12 @@ lint: ## Runs shellcheck, ruff, mypy, ESLint and actionlint, checks the format, 
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
 	@dev/require-jdk
 	@dev/stale
-	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation,kube \
+	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation,kube,full \
 	  -Dshardwright.kube.bin=target/not-in-make-check
 
 .PHONY: simulate
 simulate: ## Runs all simulations with many random stories, or one story with its trace: make simulate SEED=7
-	@$(MVN) test -DargLine= $(if $(SEED)$(RUNS),-Dtest='SimulationTest#guaranteesHold' -Dsimulation.seed=$(or $(SEED),1) -Dsimulation.runs=$(or $(RUNS),1),-Dgroups=simulation -Dsimulation.all=true)
+	@$(MVN) test -DargLine= $(if $(SEED)$(RUNS),-Dtest='SimulationTest#guaranteesHold' -Dsimulation.seed=$(or $(SEED),1) -Dsimulation.runs=$(or $(RUNS),1),-Dgroups=simulation -Dtests.all=true)
 
 .PHONY: fuzz
 fuzz: kube ## Creates random resources of all kinds on a real API server: make fuzz RUNS=20000 SEED=7

@@ -1,5 +1,5 @@
 # Runs all end-to-end tests on the official images, every night and before each release, with one job for each package.
-# It also runs the endurance test, and scans the image. A pull request does not scan, because a new advisory would fail changes that have nothing to do with it.
+# It also runs make test-full and the endurance test, and scans the image. A pull request does not scan, because a new advisory would fail changes that have nothing to do with it.
 # This workflow needs GitHub and has never run.
 name: Nightly
 
@@ -31,6 +31,18 @@ jobs:
           cd src/e2e/java/dev/shardwright/e2e
           names=$(printf '%s\n' */*Test.java | sed 's|\(.*\)/.*|"\1"|' | sort -u | paste -sd, -)
           echo "names=[$names]" >>"$GITHUB_OUTPUT"
+
+  test-full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: make test-full WITHOUT=simulation
 
   # Fails if a library or a package of the image has a vulnerability of high severity that an update corrects.
   scan:

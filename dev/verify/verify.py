@@ -95,10 +95,12 @@ def run_classes(names: list[str], clone: Path, results: Results) -> None:
     for name in names:
         results.keep_failure(name)
     began = time.monotonic()
+    # It depends only on the commit, so a repetition and each machine run the same part of a large matrix.
+    rotation = git("-C", clone, "rev-list", "--count", "HEAD")
     try:
         # An interrupted test can leave a host stopped or cordoned.
         command = f"dev/cluster down && make e2e-full TESTS={','.join(names)}"
-        failure = execute(command, clone, log, E2E_CLASS_RESULTS=str(results.folder))
+        failure = execute(command, clone, log, E2E_CLASS_RESULTS=str(results.folder), ROTATION=rotation)
     finally:
         execute("dev/cluster down", clone, log)
     print(f"end-to-end classes: {failure or 'passed'}, after {(time.monotonic() - began) / 60:.0f} min", flush=True)

@@ -8,7 +8,7 @@ import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +133,7 @@ public class ContentSimulationTest {
     @Tag("simulation")
     void randomStoriesEndWithTheSpecAndCreateTheIndexOnce() {
         Map<String, String> expected = Map.of(FIRST, undisturbed(FIRST), SECOND, undisturbed(SECOND));
-        for (long seed = 1; seed <= Stories.outOf(200); seed++) {
+        for (long seed = 1; seed <= SuiteShare.of(200); seed++) {
             randomStory(seed, expected);
         }
     }
@@ -142,7 +142,7 @@ public class ContentSimulationTest {
     @Tag("simulation")
     void noDecisionReadsAStoredMessage() {
         Map<String, String> expected = Map.of(FIRST, undisturbed(FIRST), SECOND, undisturbed(SECOND));
-        StoredMessages.assertNotRead(Stories.outOf(10), seed -> randomStory(seed, expected));
+        StoredMessages.assertNotRead(SuiteShare.of(10), seed -> randomStory(seed, expected));
     }
 
     private static void randomStory(long seed, Map<String, String> expected) {

@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,9 @@ class LifecycleDisturbanceTest {
     void nothingIsDoneTwiceAndNothingIsSkipped(RequestOutcome outcome) {
         int last = Integer.MAX_VALUE;
         for (int requestNumber = 1; requestNumber <= last; requestNumber++) {
+            if (!SuiteShare.has(requestNumber + 3 * outcome.ordinal(), 13)) {
+                continue;
+            }
             LifecycleWorld world = world();
             int[] sent = {0};
             int disturbed = requestNumber;
@@ -100,9 +104,12 @@ class LifecycleDisturbanceTest {
             "snapshot",
             "blockWrites");
 
+    /** In a share, each request fails in one way. */
     static Stream<Arguments> failedRequests() {
-        return REQUIRED_REQUESTS.stream()
-                .flatMap(request -> Stream.of(FailureKind.values()).map(problem -> Arguments.of(request, problem)));
+        return REQUIRED_REQUESTS.stream().flatMap(request -> Stream.of(FailureKind.values())
+                .filter(problem -> SuiteShare.has(
+                        REQUIRED_REQUESTS.indexOf(request) + problem.ordinal(), FailureKind.values().length))
+                .map(problem -> Arguments.of(request, problem)));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.shardwright.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class LifecycleSimulationTest {
-    private static final long STORIES = Long.getLong("lifecycle.stories", Stories.outOf(80));
+    private static final long STORIES = Long.getLong("lifecycle.stories", SuiteShare.of(80));
     private static final long FIRST = Long.getLong("lifecycle.first", 1);
 
     @Test
@@ -28,13 +28,13 @@ class LifecycleSimulationTest {
                 throw new AssertionError("story " + seed + ": " + e.getMessage(), e);
             }
         }
-        if (Stories.ALL) {
+        if (SuiteShare.ALL) {
             assertThat(outcomes).contains("deleted", "Managing", "DryRun", "PolicyConflict", "DeletionBlocked");
         }
     }
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.ALL ? 4 : 1, seed -> new LifecycleStory(seed).simulate());
+        StoredMessages.assertNotRead(SuiteShare.ALL ? 4 : 1, seed -> new LifecycleStory(seed).simulate());
     }
 }

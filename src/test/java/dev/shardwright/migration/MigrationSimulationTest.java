@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class MigrationSimulationTest {
     private static final long SEED = Long.getLong("migration.seed", 1);
-    private static final int RUNS = Integer.getInteger("migration.runs", Stories.outOf(1_100));
+    private static final int RUNS = Integer.getInteger("migration.runs", SuiteShare.of(1_100));
 
     @Test
     void guaranteesHoldInEveryStory() {
@@ -52,6 +52,6 @@ class MigrationSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(50), seed -> new MigrationStory(seed).simulate());
+        StoredMessages.assertNotRead(SuiteShare.of(50), seed -> new MigrationStory(seed).simulate());
     }
 }

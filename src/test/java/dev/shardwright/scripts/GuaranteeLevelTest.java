@@ -61,7 +61,9 @@ class GuaranteeLevelTest {
             }
         }
 
-        assertThat(groups(Pattern.compile("(?m)^(?:setsid )?((?:make |dev/).*?)(?: &)?$"), Files.readString(Path.of(".ci/run"))))
+        assertThat(groups(
+                        Pattern.compile("(?m)^(?:setsid )?((?:make |dev/).*?)(?: &)?$"),
+                        Files.readString(Path.of(".ci/run"))))
                 .isNotEmpty()
                 .isSubsetOf(commands);
     }

@@ -4,15 +4,18 @@ import static dev.shardwright.scripts.JdkTools.JAVA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.scripts.ScriptRunner.Result;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The class cache that the options of the image create works on other machines than the one that built it. */
 @EnabledForJreRange(minVersion = 25, disabledReason = "the options of the image need JDK 25")
+@Tag(SuiteShare.FULL)
 class JvmOptionsTest {
     private static final String OPTIONS = "@src/main/docker/jvm.options";
 

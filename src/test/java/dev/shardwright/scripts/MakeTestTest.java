@@ -43,6 +43,21 @@ class MakeTestTest {
                 .containsExactly("compile", "tests", "oldest API server");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            make test                         | -DexcludedGroups=none,full -DargLine
+            FULL=true make test               | -DexcludedGroups=none,full -DargLine
+            make test WITHOUT=simulation      | -DexcludedGroups=simulation,full -DargLine
+            make test-full                    | -DexcludedGroups=none -Dtests.all=true -DargLine
+            make test-full WITHOUT=simulation | -DexcludedGroups=simulation -Dtests.all=true -DargLine
+            """)
+    void onlyTheFullRunHasAllCases(String command, String options) throws Exception {
+        installTools();
+
+        assertThat(laptop.run(command).code()).isZero();
+        assertThat(laptop.calls()).contains("maven surefire:test " + options);
+    }
+
     @Test
     void aStepThatFailsEndsTheCommandWithItsError() throws Exception {
         installTools();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.fakes.ExecutableFile;
 import dev.shardwright.scripts.ScriptRunner.Result;
+import dev.shardwright.times.SuiteShare;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** dev/release, in a copy of the files that it reads, with stand-ins for the programs that it calls. */
+@Tag(SuiteShare.FULL)
 class ReleaseTest {
     private static final String POM = "pom.xml";
     private static final String BASE = "deploy/base/kustomization.yaml";

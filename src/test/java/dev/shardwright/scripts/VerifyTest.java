@@ -3,9 +3,12 @@ package dev.shardwright.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.scripts.ScriptRunner.Result;
+import dev.shardwright.times.SuiteShare;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** make verify, in a repository with two checks and two classes. */
+@Tag(SuiteShare.FULL)
 class VerifyTest {
     private static final Path PROGRAM = Path.of("dev/verify/verify.py").toAbsolutePath();
     private static final String COMMAND = "src/main/java/shop/cli/Print.java";
@@ -29,6 +33,7 @@ class VerifyTest {
         scripts = new ScriptRunner(work).set("WORK", work.toString()).program("make", """
                 [ -z "$KUBECONFIG$WITHOUT" ] || exit 1
                 [ "$1" = e2e-full ] || { echo "$1" >>"$WORK/ran"; [ "$1" != "$FAILS" ]; exit; }
+                echo "$ROTATION" >>"$WORK/rotations"
                 for class in $(echo "${2#TESTS=}" | tr , ' '); do
                   [ "$class" != "$STOPS" ] || { kill "$(cat "$WORK/pid")"; exec tail -f /dev/null; }
                   [ "$class" != "$KILLS" ] || exec flock "$WORK/check" sh -c 'kill -9 "$(cat "$WORK/pid")"; tail -f /dev/null'
@@ -368,6 +373,17 @@ class VerifyTest {
         assertThat(verify("").code()).isZero();
         assertThat(ran()).containsExactlyInAnyOrderElementsOf(ALL);
         assertThat(page()).contains("is verified");
+    }
+
+    @Test
+    void largeMatricesRotateWithTheCommitAndNotWithARepetition() throws Exception {
+        scripts.set("ROTATION", "7").set("FAILS", "ATest");
+        verify("");
+        verify("");
+        change(PRODUCT);
+        verify("");
+
+        assertThat(Files.readAllLines(work.resolve("rotations"))).containsExactly("1", "1", "2");
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.simulation.elasticsearch.Index;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.User;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 class DataTiersTest {
-    private static final int SEEDS = Stories.outOf(10);
+    private static final int SEEDS = SuiteShare.of(10);
     private static final Map<String, String> MOUNTED =
             Map.of(Index.TIERS, "data_frozen", Index.IGNORES_WATERMARKS, "true");
 

@@ -2,6 +2,7 @@ package dev.shardwright.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ class PreviewSimulationTest {
             "the nodes that a preview names are those that then restart, appear or go, and it knows what blocks them")
     void previewsComeTrue() {
         long first = Long.getLong("preview.seed", 1);
-        int usual = Stories.ALL ? MANY : FEW;
+        int usual = SuiteShare.ALL ? MANY : FEW;
         long runs = Long.getLong("preview.runs", Long.getLong("preview.seed") == null ? usual : 1);
         Map<PreviewStory.Case, Integer> cases = new ConcurrentHashMap<>();
 

@@ -8,6 +8,7 @@ import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
+import dev.shardwright.times.SuiteShare;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class ScriptedStoriesTest {
-    private static final int SEEDS = Stories.outOf(20);
+    private static final int SEEDS = SuiteShare.of(20);
 
     @ParameterizedTest(name = "{0}")
     @EnumSource(

@@ -10,6 +10,7 @@ import dev.shardwright.simulation.incident.IncidentStory;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.story.Edit;
 import dev.shardwright.simulation.story.Story;
+import dev.shardwright.times.SuiteShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +36,15 @@ class SimulationTest {
     /** With this number of stories, every edit and every fault occurs. */
     private static final int MANY = 1_200;
 
+    private static final int FEW = 30;
     private static final int COMBINED = 200;
 
     @Test
     @DisplayName("every guarantee holds in every story, and a full run covers every edit and fault")
     void guaranteesHold() {
         long first = Long.getLong("simulation.seed", 1);
-        long runs = Long.getLong("simulation.runs", Long.getLong("simulation.seed") == null ? Stories.outOf(MANY) : 1);
+        int usual = SuiteShare.ALL ? MANY : FEW;
+        long runs = Long.getLong("simulation.runs", Long.getLong("simulation.seed") == null ? usual : 1);
         Map<Enum<?>, Integer> happened = check(
                 LongStream.range(first, first + runs),
                 seed -> IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed)),
@@ -61,7 +64,7 @@ class SimulationTest {
     void combinedChanges() {
         LongStream drainsBehindNewerPrimaries = LongStream.of(100, 950);
         check(
-                LongStream.concat(drainsBehindNewerPrimaries, LongStream.rangeClosed(1, Stories.outOf(COMBINED))),
+                LongStream.concat(drainsBehindNewerPrimaries, LongStream.rangeClosed(1, SuiteShare.of(COMBINED))),
                 seed -> Story.combined(new SeededRandom(seed)));
     }
 
@@ -83,7 +86,7 @@ class SimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(50), seed -> {
+        StoredMessages.assertNotRead(SuiteShare.of(50), seed -> {
             Simulation.Result result =
                     IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed));
             assertThat(result.failure()).as("seed %d", seed).isEmpty();

@@ -2,6 +2,7 @@ package dev.shardwright.simulation;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ class SlowClusterSimulationTest {
     /** Lists all seeds that fail, with the trace of the first. */
     private static void check(boolean lasts) {
         long first = Long.getLong("slow.seed", 1);
-        long runs = Long.getLong("slow.runs", Long.getLong("slow.seed") != null ? 1 : Stories.ALL ? MANY : FEW);
+        long runs = Long.getLong("slow.runs", Long.getLong("slow.seed") != null ? 1 : SuiteShare.ALL ? MANY : FEW);
         List<Failure> failures = LongStream.range(first, first + runs)
                 .parallel()
                 .boxed()

@@ -1,6 +1,6 @@
 /**
- * Measures the processor time of each test class, for make test.
+ * Keeps make test short: chooses its share of large tests, and measures the processor time of each class.
  *
- * <p>Begin at {@link ClassTimesListener}.
+ * <p>Begin at {@link SuiteShare} or {@link ClassTimesListener}.
  */
 package dev.shardwright.times;

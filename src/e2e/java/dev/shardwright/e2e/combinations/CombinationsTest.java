@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,7 @@ class CombinationsTest {
     private static final Duration ONE_RUN = Duration.ofSeconds(70);
 
     static List<Combination> table() {
-        return Combination.TABLE;
+        return SuiteShare.rotating(Combination.TABLE, 2);
     }
 
     @Execution(ExecutionMode.CONCURRENT)

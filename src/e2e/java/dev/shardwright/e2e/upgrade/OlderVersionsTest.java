@@ -21,9 +21,10 @@ import dev.shardwright.e2e.harness.external.SharedFolder;
 import dev.shardwright.e2e.harness.observe.ShutdownRecords;
 import dev.shardwright.e2e.harness.run.ClusterInUse;
 import dev.shardwright.e2e.harness.versions.DevVersions;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +44,9 @@ class OlderVersionsTest {
     /** This wait is longer than the probe needs to make a pod unready. */
     private static final Duration FAILED_PROBES = Duration.ofSeconds(20);
 
-    static Stream<String> versions() {
-        return Stream.of(DevVersions.get("ELASTICSEARCH_OLDER").split(" ", -1));
+    static List<String> versions() {
+        return SuiteShare.rotating(
+                List.of(DevVersions.get("ELASTICSEARCH_OLDER").split(" ", -1)), 2);
     }
 
     @Execution(ExecutionMode.CONCURRENT)

@@ -1,6 +1,7 @@
 package dev.shardwright.base.util;
 
 import java.util.regex.Pattern;
+
 /**
  * Shortens the texts of other programs for messages. Such texts begin with what has failed, and often end with the
  * cause, so {@link #of} leaves out their middle.

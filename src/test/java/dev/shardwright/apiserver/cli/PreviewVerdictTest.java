@@ -20,6 +20,7 @@ import dev.shardwright.cli.preview.output.Format;
 import dev.shardwright.cli.preview.schema.CrdCheck;
 import dev.shardwright.cli.preview.schema.Kinds;
 import dev.shardwright.cli.preview.schema.Violation;
+import dev.shardwright.times.SuiteShare;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** The preview without a cluster refuses exactly the resources and changes that the API server refuses. */
 class PreviewVerdictTest {
-    private static final int RUNS = Integer.getInteger("fuzz.runs", 600);
+    private static final int RUNS = Integer.getInteger("fuzz.runs", SuiteShare.ALL ? 600 : 150);
     private static final long SEED = Long.getLong("fuzz.seed", 1);
 
     private final ApiServer server = ApiServer.shared();

@@ -3,12 +3,15 @@ package dev.shardwright.apiserver.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The picture of a cluster's snapshots and drills. */
+@Tag(SuiteShare.FULL)
 class BackupHistoryTest extends InBrowser {
     @Test
     void threeSnapshotsHaveTheirCountsAndCanBeClicked() throws IOException {

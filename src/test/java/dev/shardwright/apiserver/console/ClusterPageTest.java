@@ -3,10 +3,13 @@ package dev.shardwright.apiserver.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.util.ShortText;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page of a cluster shows the verdict of the operator and its facts, each of them once. */
+@Tag(SuiteShare.FULL)
 class ClusterPageTest extends InBrowser {
     @Test
     void aScheduleThatNeverRunsIsInTheVerdictOfAGreenCluster() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -468,6 +470,7 @@ class ConsoleTest extends InBrowser {
                 .doesNotContain("port");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void everyViewFitsTheScreen() throws IOException {
         // Other tests have clusters too. For the documentation images, this test runs alone.

@@ -3,6 +3,7 @@ package dev.shardwright.apiserver.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console never shows an earlier state as the present one. */
+@Tag(SuiteShare.FULL)
 class OutdatedDataTest extends InBrowser {
     @Test
     void withoutTheOperatorTheVerdictIsThatOfStatus(@TempDir Path folder) throws IOException {

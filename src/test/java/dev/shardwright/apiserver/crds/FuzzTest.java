@@ -18,6 +18,7 @@ import dev.shardwright.apiserver.LogErrors;
 import dev.shardwright.apiserver.RawResources;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -46,6 +47,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +55,7 @@ import org.junit.jupiter.api.Test;
  * {@code make fuzz RUNS=20000 SEED=7} creates more of them.
  */
 @DisplayName("fuzzing")
+@Tag(SuiteShare.FULL)
 public class FuzzTest extends OperatorTest {
     private static final int RUNS = Integer.getInteger("fuzz.runs", 200);
     private static final long SEED = Long.getLong("fuzz.seed", 1);

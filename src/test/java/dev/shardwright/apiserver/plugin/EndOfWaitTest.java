@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,7 @@ class EndOfWaitTest {
                 .contains("deleted");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"NoMaster", "ClusterNotFormed", "RepositoryNotReady"})
     void backupEndsIfItsClusterIsStalled(String reason) {
@@ -96,6 +99,7 @@ class EndOfWaitTest {
     }
 
     /** The cluster is Stalled all the time, and so is the repository, whose storage does not last. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"Running, 20", "Overloaded, 20", "RepositoryNotReady, 3"})
     void backupGoesOnBesideProblemsThatDoNotHoldIt(String reason, int polls) {
@@ -141,6 +145,7 @@ class EndOfWaitTest {
                 user.run("resume", "eskb/kb", "--wait"), "es needs your action: a node crashes", "The request stays");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"start, --dry-run=none", "restart, --wait"})
     void aStandbyIsBackAlthoughItIsNeverReady(String command, String option) {

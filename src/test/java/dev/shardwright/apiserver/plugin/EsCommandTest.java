@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ class EsCommandTest {
         server.close();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             get        | _cat/indices?v&h=i,dc | GET  | /_cat/indices?v&h=i,dc
@@ -60,6 +63,7 @@ class EsCommandTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theLauncherKeepsTheCharactersOfAnArgumentInEachLocale() {
         ProcessBuilder es = user.command()
@@ -121,6 +125,7 @@ class EsCommandTest {
         assertThat(server.requests).hasSize(1);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aFileFromWindowsIsSentAsUtf8WithoutItsMark(String charset) throws IOException {

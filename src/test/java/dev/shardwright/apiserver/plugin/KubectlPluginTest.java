@@ -14,6 +14,7 @@ import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.fakes.ExecutableFile;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +224,7 @@ class KubectlPluginTest {
         assertThat(kibana.getSpec().podTemplate().toString()).contains("kubectl.kubernetes.io/restartedAt=20");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void explainsAndPausesAnIndexLifecycle() {
         create("""
@@ -249,6 +252,7 @@ class KubectlPluginTest {
         assertThat(plugin("restart", "eslife/old").output()).contains("needs a cluster or a Kibana");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void explainsAClusterContentWithItsObjects() {
         withStatus("ClusterContent", "base", "{clusterRef: {name: es}, dryRun: true}", """
@@ -272,6 +276,7 @@ class KubectlPluginTest {
         assertThat(plugin("pause", "escontent/base").output()).contains("needs a cluster, a Kibana or");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void explainsAndCompletesAnElasticUser() {
         withStatus("ElasticUser", "shop", "{clusterRef: {name: es}, roles: [writer]}", """
@@ -338,6 +343,7 @@ class KubectlPluginTest {
         assertThat(spec("new").paused()).isFalse();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a user who is refused gets the command for the role that is enough, and no role writes a status")
     void theAdviceForForbiddenGrantsTheRoleOfATeam() {
@@ -390,6 +396,7 @@ class KubectlPluginTest {
         assertThat(granted.exitCode()).as(granted.output()).isZero();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void errorMessagesSayWhatToDo() throws IOException {
         create(CLUSTER.formatted("search"));
@@ -471,6 +478,7 @@ class KubectlPluginTest {
         assertThat(leftovers()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"Waiting, es-nodes", "Restoring, es-nodes", "Restored, es-http"})
     void connectUsesAServiceThatHasPodsDuringARecovery(String state, String service) throws IOException {
@@ -517,6 +525,7 @@ class KubectlPluginTest {
                 .containsPattern("cert = \".*/tls.crt\"\nkey = \".*/tls.key\"\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void consoleOpensTheBrowserOfADesktopWithoutItsKeyInAnArgument() throws IOException {
         useKubectl("""
@@ -732,6 +741,7 @@ class KubectlPluginTest {
         assertThat(files.get("operator/" + namespace + "/pods.yaml")).contains("image: example.org/operator");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void kubectlCompletesCommandsAndNames() {
         create(CLUSTER.formatted("es"));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.cli.command.PluginMain;
 import dev.shardwright.fakes.ExecutableFile;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +15,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher for sh, among the files of its archive. Java is a script that prints its arguments. */
+@Tag(SuiteShare.FULL)
 class LauncherTest {
     private static final String CACHE = "cache/shardwright/plugin/1-2.aot";
 

@@ -5,17 +5,20 @@ import static dev.shardwright.apiserver.plugin.PluginUser.ago;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which log {@code logs} takes, and how it prints it. No kubelet runs, so a stand-in answers {@code kubectl logs}. */
+@Tag(SuiteShare.FULL)
 class LogsCommandTest {
     private static final String RUNS = "{name: elasticsearch, ready: true, state: {running: {}}}";
 

@@ -4,9 +4,11 @@ import static dev.shardwright.apiserver.plugin.PluginUser.CLUSTER_SPEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mistyped word, a lost namespace or cluster, and a missing permission each get their true cause. */
+@Tag(SuiteShare.FULL)
 class PluginMistakesTest {
     private static final String RECOVERY = "docs/disaster-recovery.md#recover-a-lost-cluster";
 

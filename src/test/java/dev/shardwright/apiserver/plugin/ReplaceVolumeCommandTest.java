@@ -33,7 +33,8 @@ class ReplaceVolumeCommandTest {
 
     @Test
     void waitingEndsIfTheOperatorHasStopped() {
-        user.withOwnLeasesOnly();
+        user.withFastPolls();
+        user.operatorWrites("esc/es");
         user.operatorSeenAt(Instant.now().minus(Duration.ofHours(1)), "pod-1", "build");
         user.withStatus("ElasticCluster", "es", PluginUser.CLUSTER_SPEC, MEMBER);
 

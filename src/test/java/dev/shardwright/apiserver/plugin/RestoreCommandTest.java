@@ -16,6 +16,7 @@ import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -29,6 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +189,7 @@ class RestoreCommandTest {
                 .isEqualTo("new-1");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"1, old-2", "2, new-1", "y,"})
     void terminalIsAsked(String answer, String snapshot) {
@@ -294,6 +297,7 @@ class RestoreCommandTest {
         assertThat(remaining()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void waitingEndsIfTheOperatorHasStopped() {
         user.withOwnLeasesOnly();
@@ -341,6 +345,7 @@ class RestoreCommandTest {
         assertThat(remaining()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void interruptedCommandLeavesOnlyARestoreThatHasStarted(boolean hasStarted) throws Exception {
@@ -358,6 +363,7 @@ class RestoreCommandTest {
         assertThat(remaining().contains("search-restore-")).isEqualTo(hasStarted);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "orders, copy-$1, orders, copy-$1",
@@ -372,6 +378,7 @@ class RestoreCommandTest {
         assertThat(new IndexRenaming(Optional.of(spec.rename())).of(stored)).isEqualTo(restored);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "2026-11-22, 2026-11-22T00:00:00Z",
@@ -382,6 +389,7 @@ class RestoreCommandTest {
         assertThat(printed("orders", "--before", given).latest().before()).isEqualTo(time);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"090m, PT90M", "24h, P1D", "7d, P7D"})
     void ageCountsBackFromNow(String given, Duration age) {
@@ -391,6 +399,7 @@ class RestoreCommandTest {
         assertThat(time.plus(age)).isBetween(start, Instant.now());
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "search, name the indices",

@@ -5,11 +5,13 @@ import static dev.shardwright.apiserver.plugin.PluginUser.conditions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +107,7 @@ class StopAndStartCommandsTest {
                 "a claim is deleted\nThe request stays, and takes effect when the cause is corrected.\nWhat to do: kubectl shardwright why es -n");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {"TrialFailed", "BackupOverdue"})
     void aProblemThatDoesNotHoldTheStartDoesNotEndTheWaiting(String reason) {
@@ -181,6 +184,7 @@ class StopAndStartCommandsTest {
         assertFails(user.run("stop", "es"), "somebody has changed spec.hibernate of es back");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void ctrlCSaysHowToFollowTheWork() {
         cluster("", READY);
@@ -200,6 +204,7 @@ class StopAndStartCommandsTest {
         assertThat(result.exitCode()).isEqualTo(130);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "annotate, argocd.argoproj.io/tracking-id=app, Warning: Argo CD manages es",

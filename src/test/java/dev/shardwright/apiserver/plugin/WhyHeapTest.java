@@ -3,16 +3,19 @@ package dev.shardwright.apiserver.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code why} says about the heap of a cluster. */
+@Tag(SuiteShare.FULL)
 class WhyHeapTest {
     private static final String READY = "es: Healthy: green\n";
     private static final String FORMED = "Bootstrapped True Formed formed";

@@ -13,6 +13,7 @@ import dev.shardwright.apiserver.login.Logins;
 import dev.shardwright.apiserver.plugin.PluginRun;
 import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.Terminal;
+import dev.shardwright.times.SuiteShare;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,8 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Runs one table of kubeconfigs through the commands that reach Kubernetes, and reads their user in the audit log. The
- * commands share the rows among them, to save time. With -Dlogins.all=true, each of them gets all rows.
+ * Runs one table of kubeconfigs through the commands that reach Kubernetes, and reads their user in the audit log. In a
+ * {@link SuiteShare}, the commands divide the rows among them.
  */
 @Tag(KubeBinaries.TAG)
 class SameUserAsKubectlTest {
@@ -137,7 +138,7 @@ class SameUserAsKubectlTest {
 
     private static Stream<Arguments> withRows(List<CommandName> commands) {
         return commands.stream().flatMap(command -> TABLE.stream()
-                .filter(row -> Boolean.getBoolean("logins.all") || isShareOf(command, row))
+                .filter(row -> SuiteShare.ALL || isShareOf(command, row))
                 .map(row -> arguments(command, row)));
     }
 
@@ -152,6 +153,7 @@ class SameUserAsKubectlTest {
                 : number == List.of(CommandName.values()).indexOf(command) % TABLE.size();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @FieldSource("TABLE")
     void kubectlIsTheUserOfTheRow(Row row) {
@@ -200,6 +202,7 @@ class SameUserAsKubectlTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @MethodSource("commands")
     void aFailedLoginEndsWithItsOwnWords(CommandName command) throws Exception {

@@ -9,6 +9,7 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.base.capacity.ByteSize;
 import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.cli.command.CommandRun;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
 import java.time.LocalDate;
@@ -40,7 +41,7 @@ class PrintedPlansTest {
     static LongStream seeds() {
         long first = Long.getLong("plans.seed", 0);
         return LongStream.range(
-                first, first + Long.getLong("plans.runs", Long.getLong("plans.seed") == null ? 100 : 1));
+                first, first + Long.getLong("plans.runs", Long.getLong("plans.seed") == null ? SuiteShare.of(100) : 1));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.shardwright.simulation.autoscaling;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +26,7 @@ class AutoscalingSimulationTest {
     void noDiskFillsUpWhileARemedyExists() {
         long first = Long.getLong("autoscaling.seed", 0);
         long runs = Long.getLong(
-                "autoscaling.runs", Long.getLong("autoscaling.seed") != null ? 1 : Stories.ALL ? MANY : FEW);
+                "autoscaling.runs", Long.getLong("autoscaling.seed") != null ? 1 : SuiteShare.ALL ? MANY : FEW);
         List<Failure> failures = LongStream.range(first, first + runs)
                 .boxed()
                 .flatMap(seed -> GrowthStory.run(seed, false).failure().map(cause -> new Failure(seed, cause)).stream())

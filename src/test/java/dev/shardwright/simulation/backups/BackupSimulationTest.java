@@ -3,7 +3,7 @@ package dev.shardwright.simulation.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class BackupSimulationTest {
-    private static final long STORIES = Long.getLong("backups.stories", Stories.ALL ? 5000 : 100);
+    private static final long STORIES = Long.getLong("backups.stories", SuiteShare.ALL ? 5000 : 100);
     private static final long FIRST = Long.getLong("backups.first", 1);
 
     @Test
@@ -39,7 +39,7 @@ class BackupSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(20), BackupSimulationTest::simulateAndCheck);
+        StoredMessages.assertNotRead(SuiteShare.of(20), BackupSimulationTest::simulateAndCheck);
     }
 
     private static BackupStory simulateAndCheck(long seed) {

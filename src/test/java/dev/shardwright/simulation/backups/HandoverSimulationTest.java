@@ -12,7 +12,7 @@ import dev.shardwright.api.snapshot.SnapshotSpecBuilder;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +57,7 @@ class HandoverSimulationTest {
     void lastBackupHasEachWriteAndGivingUpRestoresTheClusterWhereverTheOperatorIsKilled() {
         int moments = handOverAndGiveUp(0).moments;
 
-        for (int killAt = 1; killAt <= moments; killAt += Stories.ALL ? 1 : 5) {
+        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(5)) {
             handOverAndGiveUp(killAt);
         }
     }

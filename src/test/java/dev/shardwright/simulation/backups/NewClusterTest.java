@@ -11,9 +11,9 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.operator.SimResource;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Service;
@@ -203,7 +203,7 @@ class NewClusterTest {
     void asksWheneverTheOperatorIsKilled() {
         startAndAsk();
         int all = moments;
-        for (int moment = 1; moment <= all; moment += Stories.ALL ? 1 : 7) {
+        for (int moment = 1; moment <= all; moment += SuiteShare.step(7)) {
             killAt = moment;
             moments = 0;
             namespace = namespace();

@@ -6,8 +6,8 @@ import dev.shardwright.api.LicenseStatus;
 import dev.shardwright.cluster.security.LicenseState;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.backups.RecoveryStory.Plot;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -30,7 +30,7 @@ class RecoverySimulationTest {
     @EnumSource
     void operatorIsKilledAtEachWrite(Plot plot) {
         int moments = new RecoveryStory(plot, 0).simulate().moments.size();
-        List<Plot> plots = Stories.ALL ? List.of(plot) : List.of(Plot.values());
+        List<Plot> plots = SuiteShare.ALL ? List.of(plot) : List.of(Plot.values());
         for (int killAt = 1 + plots.indexOf(plot); killAt <= moments; killAt += plots.size()) {
             assertThat(new RecoveryStory(plot, killAt).simulate().moments).hasSizeGreaterThanOrEqualTo(killAt);
         }
@@ -58,7 +58,7 @@ class RecoverySimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        for (Plot plot : Stories.ALL ? List.of(Plot.values()) : List.of(Plot.UserRepeatsAFailedAttempt)) {
+        for (Plot plot : SuiteShare.ALL ? List.of(Plot.values()) : List.of(Plot.UserRepeatsAFailedAttempt)) {
             // The first story also takes the snapshot that all of them share, so both are created beforehand.
             Iterator<RecoveryStory> stories = List.of(new RecoveryStory(plot, 0), new RecoveryStory(plot, 0))
                     .iterator();

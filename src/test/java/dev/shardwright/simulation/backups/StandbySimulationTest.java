@@ -25,9 +25,9 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
 import dev.shardwright.simulation.operator.SimResource;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -76,7 +76,7 @@ class StandbySimulationTest {
     void promotedClusterEqualsARecoveryWhereverTheOperatorIsKilled() {
         int moments = followAndPromote(new TwoSites(FOLLOW, 0)).moments.size();
 
-        for (int killAt = 1; killAt <= moments; killAt += Stories.ALL ? 1 : 13) {
+        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(13)) {
             followAndPromote(new TwoSites(FOLLOW, killAt));
         }
     }
@@ -182,7 +182,7 @@ class StandbySimulationTest {
         int first = following(2).moments.size();
         int last = promotedAfterTheLastRefresh(0).moments.size();
 
-        for (int killAt = first; killAt <= last; killAt += Stories.ALL ? 1 : 3) {
+        for (int killAt = first; killAt <= last; killAt += SuiteShare.step(3)) {
             promotedAfterTheLastRefresh(killAt);
         }
     }

@@ -3,7 +3,7 @@ package dev.shardwright.simulation.incident;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class MistakesTest {
 
     private static void check(Incident.Plot plot) {
         long first = Long.getLong("simulation.seed", 1);
-        LongStream.range(first, first + Long.getLong("simulation.runs", Stories.outOf(STORIES)))
+        LongStream.range(first, first + Long.getLong("simulation.runs", SuiteShare.of(STORIES)))
                 .parallel()
                 .filter(seed -> IncidentStory.run(seed, false, plot).failure().isPresent())
                 .findFirst()

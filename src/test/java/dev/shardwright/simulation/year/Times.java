@@ -1,12 +1,12 @@
 package dev.shardwright.simulation.year;
 
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 
 /** When a schedule runs. */
 enum Times {
     /** A year of hourly runs would take a minute. */
-    FREQUENT(Stories.ALL ? "20 3-23/4 * * *" : "20 7,19 * * *", Stories.ALL ? 4 : 12),
+    FREQUENT(SuiteShare.ALL ? "20 3-23/4 * * *" : "20 7,19 * * *", SuiteShare.ALL ? 4 : 12),
     NIGHTLY("0 2 * * *", 24),
     EVENINGS("0 18 * * *", 24),
     WEEKDAYS("0 2 * * 1-5", 3 * 24),

@@ -34,11 +34,11 @@ final class Usages {
     /** One nightly schedule saves data that grows and shrinks. */
     private static List<Usage> ofData() {
         return List.of(
-                Usage.variant("a shop with the backup of the manual", DELETION_OVER_SEVERAL_RUNS, year -> {
+                new Usage("a shop with the backup of the manual", DELETION_OVER_SEVERAL_RUNS, year -> {
                     year.schedule("nightly", Times.NIGHTLY).retention("maxAge: 30d, minCount: 7");
                     shop(year);
                 }),
-                Usage.variant("daily logs for two weeks", INDICES_DELETED, year -> {
+                new Usage("daily logs for two weeks", INDICES_DELETED, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     logs(year, 14);
                 }),
@@ -57,7 +57,7 @@ final class Usages {
                             stream(year, "traces-apm-default", 30, 10);
                             stream(year, "logs-apm.error-default", 30, 10);
                         }),
-                Usage.variant("a data stream with a weekly rollover and a retention of a week", SLOW_DELETION, year -> {
+                new Usage("a data stream with a weekly rollover and a retention of a week", SLOW_DELETION, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     stream(year, "metrics-app-default", 7, 7);
                 }),
@@ -75,7 +75,7 @@ final class Usages {
                     year.schedule("nightly", Times.NIGHTLY);
                     reload(year, 1);
                 }),
-                Usage.variant("a weekly reload that keeps the old index for three nights", FAILING_RUNS, year -> {
+                new Usage("a weekly reload that keeps the old index for three nights", FAILING_RUNS, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     reload(year, 3);
                 }),
@@ -84,12 +84,12 @@ final class Usages {
                     year.every(90, 0, () -> year.data().write("products-v" + year.day() / 90, 1_000 - year.day() / 90));
                     year.every(90, 91, () -> year.data().delete("products-v" + (year.day() / 90 - 1)));
                 }),
-                Usage.variant("old documents are purged twice a year", NEWEST_UNREADABLE, year -> {
+                new Usage("old documents are purged twice a year", NEWEST_UNREADABLE, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     year.daily(() -> year.data().write("sessions", 1_000));
                     year.every(180, 170, () -> year.data().keepDocuments("sessions", 0.15));
                 }),
-                Usage.variant("a warm phase shrinks and force merges each index", SCHEDULE_DELETED, year -> {
+                new Usage("a warm phase shrinks and force merges each index", SCHEDULE_DELETED, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     year.daily(() -> year.data().write("logs-" + year.day() / 30, 100_000));
                     year.every(30, 32, () -> year.data().shrinkAndMerge("logs-" + (year.day() / 30 - 1)));
@@ -124,7 +124,7 @@ final class Usages {
                     year.schedule("monthly", Times.MONTHLY);
                     shop(year);
                 }),
-                Usage.variant("frequent and weekly runs of everything", DELETION_OVER_SEVERAL_RUNS, year -> {
+                new Usage("frequent and weekly runs of everything", DELETION_OVER_SEVERAL_RUNS, year -> {
                     year.schedule("frequent", Times.FREQUENT);
                     year.schedule("weekly", Times.WEEKLY);
                     shop(year);
@@ -135,14 +135,14 @@ final class Usages {
                     year.mayNeedScheduleNamed("nightly");
                     shop(year);
                 }),
-                Usage.variant("daily runs of logs beside runs of everything on weekdays", POINTED_ELSEWHERE, year -> {
+                new Usage("daily runs of logs beside runs of everything on weekdays", POINTED_ELSEWHERE, year -> {
                     year.schedule("weekdays", Times.WEEKDAYS);
                     year.schedule("logs", Times.EVENINGS).indices("logs-*");
                     year.mayNeedScheduleNamed("weekdays");
                     shop(year);
                     logs(year, 3);
                 }),
-                Usage.variant("two schedules split the indices", DOCUMENTS_DELETED, year -> {
+                new Usage("two schedules split the indices", DOCUMENTS_DELETED, year -> {
                     year.schedule("nightly", Times.NIGHTLY).indices("*", "-logs-*");
                     year.schedule("logs", Times.WEEKLY).indices("logs-*");
                     year.mayNeedScheduleNamed("nightly");
@@ -174,7 +174,7 @@ final class Usages {
                     shop(year);
                     logs(year, 3);
                 }),
-                Usage.variant("logs are excluded from the middle of the year", FAILING_RUNS, year -> {
+                new Usage("logs are excluded from the middle of the year", FAILING_RUNS, year -> {
                     Schedule nightly = year.schedule("nightly", Times.NIGHTLY);
                     year.on(180, () -> nightly.indices("*", "-logs-*"));
                     shop(year);
@@ -218,7 +218,7 @@ final class Usages {
                     });
                     shop(year);
                 }),
-                Usage.variant("SLM saves everything beside a schedule", SUSPENDED, year -> {
+                new Usage("SLM saves everything beside a schedule", SUSPENDED, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     year.daily("18:30", () -> year.data().runPolicy("daily-snap", "*", Year.BACKUPS));
                     year.mayNeedScheduleNamed("nightly");
@@ -231,7 +231,7 @@ final class Usages {
                     shop(year);
                     logs(year, 3);
                 }),
-                Usage.variant("SLM saves only the cluster state beside a schedule", SCHEDULE_DELETED, year -> {
+                new Usage("SLM saves only the cluster state beside a schedule", SCHEDULE_DELETED, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     year.daily("18:30", () -> year.data().runPolicy("cluster-state", "-*", Year.BACKUPS));
                     shop(year);
@@ -240,7 +240,7 @@ final class Usages {
                     year.daily("01:30", () -> year.data().runPolicy("nightly-snap", "*", Year.BACKUPS));
                     stream(year, "logs-app-default", 30, 7);
                 }),
-                Usage.variant("a schedule replaces SLM", EVERYTHING_DELETED, year -> {
+                new Usage("a schedule replaces SLM", EVERYTHING_DELETED, year -> {
                     year.daily("01:30", () -> {
                         if (year.day() <= 100) {
                             year.data().runPolicy("nightly-snap", "*", Year.BACKUPS);
@@ -259,7 +259,7 @@ final class Usages {
                             year.mayStopUntilNextRun();
                             shop(year);
                         }),
-                Usage.variant("the applications arrive a month after the cluster", SLOW_DELETION, year -> {
+                new Usage("the applications arrive a month after the cluster", SLOW_DELETION, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     // The simulated operator first runs at an event, and the empty month needs its snapshots.
                     year.daily(() -> {});
@@ -280,7 +280,7 @@ final class Usages {
                     year.every(7, 10, "07:00", () -> year.hibernate(false));
                     shop(year);
                 }),
-                Usage.variant("logs for a week, and three weeks of hibernation", FAILING_RUNS, year -> {
+                new Usage("logs for a week, and three weeks of hibernation", FAILING_RUNS, year -> {
                     year.schedule("nightly", Times.NIGHTLY);
                     year.on(100, () -> year.hibernate(true));
                     year.on(121, () -> year.hibernate(false));

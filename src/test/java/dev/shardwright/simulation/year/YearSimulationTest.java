@@ -3,7 +3,7 @@ package dev.shardwright.simulation.year;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.simulation.NoOperatorLog;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +27,10 @@ class YearSimulationTest {
 
     static Stream<Usage> usages() {
         String wanted = System.getProperty("year.usage");
-        return Usages.all().stream()
+        List<Usage> all = Usages.all();
+        return all.stream()
                 .filter(usage -> wanted == null
-                        ? Stories.ALL || usage.isAlwaysRun()
+                        ? SuiteShare.has(all.indexOf(usage), 4)
                         : usage.name().contains(wanted));
     }
 
@@ -37,7 +38,7 @@ class YearSimulationTest {
     @MethodSource("usages")
     void anOrdinaryYearIsCalmAndAnAccidentIsReported(Usage usage) {
         List<String> findings = new ArrayList<>(endWith(usage.accident(), yearUntil(AFTER_A_YEAR, usage)));
-        if (Stories.ALL) {
+        if (SuiteShare.ALL) {
             for (Accident accident : Accident.values()) {
                 Year year = yearUntil(AFTER_SOME_WEEKS, usage);
                 if (!year.schedules.isEmpty() || accident == Accident.NEWEST_UNREADABLE) {

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class SnapshotSimulationTest {
-    private static final long STORIES = Long.getLong("snapshot.stories", Stories.outOf(1500));
+    private static final long STORIES = Long.getLong("snapshot.stories", SuiteShare.of(1500));
     private static final long FIRST = Long.getLong("snapshot.first", 1);
 
     @Test
@@ -33,6 +33,6 @@ class SnapshotSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new SnapshotStory(seed).simulate());
+        StoredMessages.assertNotRead(SuiteShare.of(100), seed -> new SnapshotStory(seed).simulate());
     }
 }

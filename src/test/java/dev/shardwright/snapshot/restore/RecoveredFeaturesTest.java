@@ -14,7 +14,6 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.simulation.Stories;
 import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
@@ -22,6 +21,7 @@ import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.record.RestoreFromBucketTest;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.steps.Marks;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -398,7 +398,7 @@ class RecoveredFeaturesTest {
     /** {@code make test} tries each third request. */
     @Test
     void killAtAnyRequestGivesTheSameResult() {
-        for (int requests = 1; ; requests += Stories.ALL ? 1 : 3) {
+        for (int requests = 1; ; requests += SuiteShare.step(3)) {
             begin();
             world.stored().persistentSettings.put("cluster.routing.allocation.require.rack", new TextNode("r1"));
             stored(KIBANA).damaged = true;

@@ -15,10 +15,10 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.Deletion;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.fakes.FakeIndex;
-import dev.shardwright.simulation.Stories;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreFromBucketTest;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -268,7 +268,7 @@ class RecoveryBesideModulesTest {
     /** {@code make test} tries each third request. */
     @Test
     void killAtAnyRequestLosesNoAnnotation() {
-        for (int requests = 1; ; requests += Stories.ALL ? 1 : 3) {
+        for (int requests = 1; ; requests += SuiteShare.step(3)) {
             begin();
             world.operator.stopAfterRequests(requests);
             if (world.restoreUnchecked()) {

@@ -10,9 +10,11 @@ import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.fakes.SimulatedResource.PutBack;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
+import dev.shardwright.times.SuiteShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +26,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class ReplaceDisturbanceTest {
+    /** The eight loops of this class divide the requests among them, so that a share disturbs each request once. */
+    private static final int LOOPS = 8;
+
     private static ReplaceWorld disturbedAt(int request, RequestOutcome outcome) {
         ReplaceWorld world = new ReplaceWorld(ReplaceWorld.REPLACE);
         int[] requests = {0};
@@ -35,19 +40,20 @@ class ReplaceDisturbanceTest {
         return world;
     }
 
-    private static int requests() {
+    private static int[] requests(int loop) {
         ReplaceWorld undisturbed = disturbedAt(-1, RequestOutcome.Answered);
         assertThat(undisturbed.restoreUnchecked()).isTrue();
         // The writes of the status are requests too.
         int requests = undisturbed.operator.requests + undisturbed.written.size();
         assertThat(requests).isGreaterThan(100);
-        return requests;
+        return IntStream.range(0, requests)
+                .filter(request -> SuiteShare.has(request + loop, LOOPS))
+                .toArray();
     }
 
     /** Kills the operator after each request in turn, and then continues the story. */
-    private static void afterEachKill(BiConsumer<ReplaceWorld, String> rest) {
-        int requests = requests();
-        for (int request = 0; request < requests; request++) {
+    private static void afterEachKill(int loop, BiConsumer<ReplaceWorld, String> rest) {
+        for (int request : requests(loop)) {
             ReplaceWorld world = disturbedAt(request, RequestOutcome.KilledAfter);
             assertThat(world.restoreUnchecked()).isFalse();
             rest.accept(world, "killed after request " + request + ", " + world.operator.request);
@@ -57,8 +63,7 @@ class ReplaceDisturbanceTest {
     @ParameterizedTest
     @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
     void theIndicesAreReplacedOnce(RequestOutcome outcome) {
-        int requests = requests();
-        for (int request = 0; request < requests; request++) {
+        for (int request : requests(outcome.ordinal())) {
             ReplaceWorld world = disturbedAt(request, outcome);
             String story = "request " + request;
             boolean hasEndedAtOnce = world.restoreUnchecked();
@@ -74,7 +79,7 @@ class ReplaceDisturbanceTest {
 
     @Test
     void aDeletedRestoreReplacesAllOrNothing() {
-        afterEachKill((world, story) -> {
+        afterEachKill(0, (world, story) -> {
             boolean hasEnded = world.resource.hasFinished();
             assertThat(world.delete()).as(story).isTrue();
 
@@ -90,7 +95,7 @@ class ReplaceDisturbanceTest {
     @ParameterizedTest
     @EnumSource(PutBack.class)
     void aRestoreWithoutItsStatusReplacesAllOrNothing(PutBack how) {
-        afterEachKill((world, story) -> {
+        afterEachKill(RequestOutcome.values().length + how.ordinal(), (world, story) -> {
             boolean hasMarkOfSuccess = RestoreMark.showsSuccess(world.resource, world.cluster.marks);
             world.putBack(how);
             assertThat(world.restoreUnchecked()).as(story).isTrue();

@@ -7,6 +7,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ class RestoreDisturbanceTest {
         int requests = requests();
         assertThat(requests).isGreaterThan(40);
         for (int i = 0; i < requests; i++) {
+            if (!SuiteShare.has(i + outcome.ordinal(), 4)) {
+                continue;
+            }
             Disturbed world = new Disturbed(i, outcome);
             boolean killed = !world.restore();
             assertThat(killed)
@@ -73,7 +77,8 @@ class RestoreDisturbanceTest {
     /** The status reports the missing answer, and the request is retried after a pause. */
     @Test
     void noAnswerIsWaitedFor() {
-        for (int i = 0; i < requests(); i++) {
+        int requests = requests();
+        for (int i = 0; i < requests; i++) {
             Disturbed world = new Disturbed(i, RequestOutcome.LostBefore);
             // A refusal is an answer, and the checks go on without what it hides.
             world.operator.problems = List.of(FailureKind.UNREACHABLE, FailureKind.TIMED_OUT, FailureKind.NO_MASTER);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class RestoreSimulationTest {
     private static final long SEED = Long.getLong("restore.seed", 1);
-    private static final int RUNS = Integer.getInteger("restore.runs", Stories.outOf(2_000));
+    private static final int RUNS = Integer.getInteger("restore.runs", SuiteShare.of(2_000));
 
     @Test
     void guaranteesHoldInEveryStory() {
@@ -62,6 +62,6 @@ class RestoreSimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(100), seed -> new RestoreStory(seed).simulate());
+        StoredMessages.assertNotRead(SuiteShare.of(100), seed -> new RestoreStory(seed).simulate());
     }
 }

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.fakes.StoredMessages;
-import dev.shardwright.simulation.Stories;
+import dev.shardwright.times.SuiteShare;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class ScheduleStoriesTest {
-    private static final int STORIES = Integer.getInteger("schedule.stories", Stories.outOf(100));
+    private static final int STORIES = Integer.getInteger("schedule.stories", SuiteShare.of(100));
 
     @Test
     void guaranteesHoldInEveryStory() {
@@ -26,13 +26,13 @@ class ScheduleStoriesTest {
         for (long seed = 1; seed <= STORIES; seed++) {
             new Story(seed).simulate().forEach(event -> happened.merge(event, 1, Integer::sum));
         }
-        if (Stories.ALL) {
+        if (SuiteShare.ALL) {
             assertThat(happened.keySet()).as("every event occurs in some story").contains(Story.Event.values());
         }
     }
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(Stories.outOf(10), seed -> new Story(seed).simulate());
+        StoredMessages.assertNotRead(SuiteShare.of(10), seed -> new Story(seed).simulate());
     }
 }
