@@ -205,7 +205,10 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
      */
     private Duration pause(ContentPlan plan) {
         if (plan.problems().isEmpty()) {
-            return plan.changes().isEmpty() ? DRIFT : SOON;
+            // The advice to delete an old index must not outlast it: a write can create another one of its name.
+            boolean advisesDeletion =
+                    plan.warnings().stream().anyMatch(warning -> warning.reason() == ContentReason.OldIndexKept);
+            return plan.changes().isEmpty() && !advisesDeletion ? DRIFT : SOON;
         }
         Duration lasted = Conditions.find(run.resource(), ContentStatusFactory.READY)
                 .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()))

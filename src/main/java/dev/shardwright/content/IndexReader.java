@@ -1,5 +1,7 @@
 package dev.shardwright.content;
 
+import dev.shardwright.content.plan.RecreatedIndexRule;
+import dev.shardwright.content.plan.objects.Bodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.snapshot.Migration;
@@ -94,7 +96,7 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
                 .collect(Collectors.toSet());
     }
 
-    /** The writes of the indices between which an alias may move, and of those that one has just left. */
+    /** The writes of the indices between which an alias may move, of those that one has just left, and of recreated ones. */
     private Map<String, String> writes(
             Set<String> open, Map<String, Map<String, JsonNode>> options, Map<String, StoredIndex> existing) {
         Set<String> names = record.aliasMoves().stream()
@@ -103,12 +105,12 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
                 .map(AliasMove::from)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String name : declared.keySet()) {
-            for (String alias : aliasesOf(name).filter(open::contains).toList()) {
+            boolean isEdited = !entry(name).spec().equals(Bodies.digest(declared.get(name)));
+            for (String alias : aliasesOf(name).filter(one -> isEdited || open.contains(one)).toList()) {
                 List<String> holders = options.keySet().stream()
-                        .filter(index -> options.get(index).containsKey(alias))
+                        .filter(index -> !index.equals(name) && options.get(index).containsKey(alias))
                         .toList();
                 if (holders.size() == 1
-                        && !holders.contains(name)
                         && (existing.containsKey(name)
                                 ? existing.get(name)
                                         .setting(CopyMarkers.COPY_FROM)
@@ -118,6 +120,7 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
                 }
             }
         }
+        declared.keySet().forEach(name -> names.addAll(RecreatedIndexRule.recreated(name, existing)));
         Map<String, String> writes = new TreeMap<>();
         for (String name : names) {
             if (existing.containsKey(name) || options.containsKey(name)) {
@@ -139,8 +142,8 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
     }
 
     /**
-     * Reads the declared indices, the sources of copyFrom, and the indices that an alias has left, as far as they
-     * exist.
+     * Reads the declared indices, the sources of copyFrom, the indices that an alias has left, and those that a copy has
+     * replaced, as far as they exist.
      *
      * @param hasSpareRequest whether the settings of some indices may need a request of their own
      */
@@ -158,6 +161,13 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
                 .filter(name -> !existing.containsKey(name))
                 .toList();
         existing.putAll(byName(rest, ContentApi::indices));
+        List<String> replaced = declared.keySet().stream()
+                .filter(existing::containsKey)
+                .flatMap(name -> CopyMarkers.earlier(existing.get(name).mappings().path("_meta")).stream())
+                .distinct()
+                .filter(name -> !existing.containsKey(name) && !rest.contains(name))
+                .toList();
+        existing.putAll(byName(replaced, ContentApi::indices));
         return existing;
     }
 

@@ -51,7 +51,7 @@ record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
         Set<String> policies = spec.in(Section.Policies).keySet();
         if (!isExternal || policies.isEmpty()) {
             policies.forEach(name -> mark(bodies, name, BooleanNode.TRUE));
-            return new PolicyAccess(new Declared(bodies, invalid), warnings);
+            return new PolicyAccess(new Declared(bodies, invalid, spec.mayCopy()), warnings);
         }
         Map<String, Set<String>> indices = indicesByPolicy(spec);
         Set<String> asked = new TreeSet<>(Set.of(ALL));
@@ -73,7 +73,7 @@ record PolicyAccess(Declared declared, List<ObjectFinding> warnings) {
                 warnings.add(limited(id));
             }
         }
-        return new PolicyAccess(new Declared(bodies, invalid), warnings);
+        return new PolicyAccess(new Declared(bodies, invalid, spec.mayCopy()), warnings);
     }
 
     /** Adds the warnings about policies to a plan. */

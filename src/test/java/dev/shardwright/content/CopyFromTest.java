@@ -426,15 +426,14 @@ class CopyFromTest {
 
     @Test
     void aliasDoesNotReturnToADeletedIndexThatTheApplicationHadFilled() {
-        declare("goods-2: {aliases: {goods: {}}}");
+        declare(OLD, "goods-2: {}");
         index("goods-2").operations = 5;
+        declare("goods-2: {aliases: {goods: {}}}");
         world.content.deleteIndex("goods-1");
 
-        declare(OLD);
-        assertThat(holders()).containsExactly("goods-2");
+        assertThat(declare(OLD)).isEmpty();
 
-        overrule();
-        assertThat(holders()).containsExactly("goods-1");
-        assertThat(world.state()).startsWith("Ready=True Applied");
+        assertThat(holders()).containsExactly("goods-2");
+        assertThat(world.state()).contains("Stalled ReindexNeeded", "Add copyFrom: goods-2");
     }
 }

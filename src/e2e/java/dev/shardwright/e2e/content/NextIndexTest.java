@@ -92,7 +92,11 @@ class NextIndexTest {
                 await("Applied");
                 reindex();
 
-                declare("goods-3: {aliases: {goods: {is_write_index: true}}}");
+                String third = "goods-3: {aliases: {goods: {is_write_index: true}}}";
+                declare(third);
+                await("ReindexNeeded");
+                assertThat(server.send("GET", "/goods-3", null).status()).isEqualTo(404);
+                declare(SECOND.formatted("goods: {}") + ", " + third);
                 await("Applied");
                 int before = written.get();
                 Waiting.until(
@@ -103,7 +107,7 @@ class NextIndexTest {
             writer.get();
         }
         server.require("POST", "/goods-*/_refresh", null);
-        assertThat(server.get("/_alias/goods").fieldNames()).toIterable().containsExactly("goods-3");
+        assertThat(server.get("/_alias/goods").fieldNames()).toIterable().containsExactlyInAnyOrder("goods-2", "goods-3");
         assertThat(count("goods-1")).isPositive().isLessThan(count("goods-2"));
         assertThat(count("goods-2") + count("goods-3")).isEqualTo(written.get());
     }

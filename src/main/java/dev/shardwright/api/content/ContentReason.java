@@ -78,9 +78,15 @@ public enum ContentReason implements ExplainedReason {
     ReindexNeeded(
             AtOnce,
             "False",
-            "the spec would move an alias to an index that lacks documents of the present one, as after a revert or a"
-                    + " recovery. The alias stays, and the rest is applied",
+            "the spec would move an alias to an index that lacks documents of the present one, as without"
+                    + " `copyFrom`, or after a revert or a recovery. The alias stays, and the rest is applied",
             "[copy the documents to a new index, or move the alias yourself](change-a-mapping.md#go-back)"),
+    OldIndexWritten(
+            AtOnce,
+            "False",
+            "a client has written to the name of an index that a copy has replaced, and so has created it again. Searches"
+                    + " through the aliases miss these documents",
+            "let that client use the alias, and [copy its documents](change-a-mapping.md#delete-the-old-index)"),
     PrivilegeMissing(
             AtOnce,
             "False",
@@ -128,7 +134,7 @@ public enum ContentReason implements ExplainedReason {
             Never,
             "warning",
             "the index that a copy has replaced stays, hidden and blocked for writes",
-            "delete it when you no longer need it"),
+            "[delete it](change-a-mapping.md#delete-the-old-index) when you no longer need it, and no client writes to its name"),
     NotCopied(
             Never,
             "warning",

@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import dev.shardwright.base.elasticsearch.UrlText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -21,15 +22,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps an alias from moving by itself back onto an index that lacks later writes, as after a revert in Git. The record
- * has each move. The alias returns if the index was written to since it left, or if the present one was not.
+ * Keeps an alias from moving by itself onto an index that lacks the writes of its present one. That is an index that
+ * was never written to, as when copyFrom was forgotten. Or it is an earlier one, as after a revert in Git: the record has
+ * each move, and the alias returns if the index was written to since it left, or if the present one was not.
  */
 record AliasReturnRule(AliasHolders holders) {
     /** The most moves that the record keeps. It must stay small, and an application can fill a new index each night. */
     private static final int MOST_MOVES = 100;
 
     /**
-     * The plan with problems in place of such returns, and with the other moves in its record.
+     * The plan with problems in place of such moves, and with the other moves in its record.
      *
      * @param isFirstReading false directly after a move, when writes to the old index can still be on their way
      */
@@ -45,9 +47,11 @@ record AliasReturnRule(AliasHolders holders) {
             }
             String index = change.id().name();
             String holder = put.leaving().getFirst();
-            if (moves.stream().anyMatch(move -> move.isOff(put.alias(), index) && lacksLaterWrites(move, holder))) {
+            Optional<ObjectFinding> refusal = refusal(change.id(), put.alias(), holder, moves, plan);
+            if (refusal.isPresent()) {
                 changes.removeAll(new AliasRequest(put.alias(), plan.changes()).changes());
-                problems.add(held(change.id(), holders.declared().bodies().get(change.id()), holders, holder));
+                changes.removeAll(withCreation(change.id(), plan));
+                problems.add(refusal.get());
             } else {
                 moves.removeIf(move -> move.isOff(put.alias(), holder));
                 moves.add(new AliasMove(
@@ -66,6 +70,69 @@ record AliasReturnRule(AliasHolders holders) {
                 problems.stream().distinct().toList(),
                 plan.warnings(),
                 plan.record().withMoves(moves.subList(Math.max(0, moves.size() - MOST_MOVES), moves.size())));
+    }
+
+    /** Why an alias stays on its holder; empty if it may move. What is not known counts against the move. */
+    private Optional<ObjectFinding> refusal(ObjectId id, String alias, String holder, List<AliasMove> moves, ContentPlan plan) {
+        Optional<ObjectNode> creation = creation(id, plan);
+        if (creation.isEmpty()
+                && moves.stream().anyMatch(move -> move.isOff(alias, id.name()) && lacksLaterWrites(move, holder))) {
+            return Optional.of(held(id, holders.declared().bodies().get(id), holders, holder));
+        }
+        if (hasNoWrites(holder)) {
+            return Optional.empty();
+        }
+        if (creation.isPresent() || hasNoWrites(id.name())) {
+            return Optional.of(empty(id, holder, creation));
+        }
+        return writes(id.name()).isPresent()
+                ? Optional.empty()
+                : Optional.of(new AliasRequest(alias, List.of())
+                        .waitsFor(id, "has all primary shards, and they show that it was written to"));
+    }
+
+    private static Optional<ObjectNode> creation(ObjectId id, ContentPlan plan) {
+        return plan.changes().stream()
+                .filter(change -> change.id().equals(id))
+                .flatMap(change -> change.write() instanceof ObjectChange.CreateIndex create
+                        ? Stream.of(create.body())
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /** The creation of an index, and the changes of all aliases that it would get; nothing if the index exists. */
+    private static List<ObjectChange> withCreation(ObjectId id, ContentPlan plan) {
+        return plan.changes().stream()
+                .filter(change -> change.id().equals(id) && change.action() == ObjectChange.Action.Create)
+                .flatMap(change -> change.write() instanceof ObjectChange.PutAlias put
+                        ? new AliasRequest(put.alias(), plan.changes()).changes().stream()
+                        : Stream.of(change))
+                .toList();
+    }
+
+    /**
+     * The problem of an index that was never written to. If it does not exist, its name is still free for a copy, and a
+     * person who wants it empty must create it first.
+     */
+    private ObjectFinding empty(ObjectId id, String holder, Optional<ObjectNode> creation) {
+        String cause = creation.isPresent()
+                ? "it is not created, because its aliases would leave the documents of " + holder + " for an empty index. "
+                : "its aliases stay on " + holder + ", because it is empty, and lacks the documents of that index. ";
+        String copy = creation.isPresent()
+                ? "Add copyFrom: " + holder
+                : "Declare " + freeName(id.name(), holders) + " with copyFrom: " + holder + " in its place";
+        String fill = "If your application fills it, declare the aliases when it is filled";
+        ObjectFinding problem = new ObjectFinding(
+                id, ContentReason.ReindexNeeded, cause + (holders.declared().mayCopy() ? copy + ". " : "") + fill);
+        JsonNode body = holders.declared().bodies().get(id);
+        String purpose = "To begin without documents, and leave " + holder + " as it is";
+        return creation.isEmpty()
+                ? overruled(problem, body, holders, purpose)
+                : overruled(
+                        problem.withRequest(purpose + ", create it", "PUT", "/" + UrlText.of(id.name()), creation.get().toString()),
+                        body,
+                        holders,
+                        "Then move the aliases");
     }
 
     /**
@@ -106,6 +173,10 @@ record AliasReturnRule(AliasHolders holders) {
         return !wasFilled && !isUnused;
     }
 
+    private boolean hasNoWrites(String index) {
+        return writes(index).equals(Optional.of(AliasMove.NO_WRITES));
+    }
+
     private Optional<String> writes(String index) {
         return Optional.ofNullable(holders.indices().writes().get(index));
     }
@@ -141,11 +212,7 @@ record AliasReturnRule(AliasHolders holders) {
     }
 
     static ObjectFinding wayBack(ObjectId id, JsonNode body, AliasHolders holders, String holder, String why) {
-        String next = Stream.iterate(IndexBodies.nameAfter(holder), IndexBodies::nameAfter)
-                .filter(name -> !holders.indices().existing().containsKey(name)
-                        && !holders.declared().has(Section.Indices.named(name)))
-                .findFirst()
-                .orElseThrow();
+        String next = freeName(holder, holders);
         return new ObjectFinding(
                         id,
                         ContentReason.ReindexNeeded,
@@ -156,6 +223,14 @@ record AliasReturnRule(AliasHolders holders) {
                         holder,
                         body,
                         Optional.ofNullable(holders.indices().existing().get(id.name()))));
+    }
+
+    private static String freeName(String index, AliasHolders holders) {
+        return Stream.iterate(IndexBodies.nameAfter(index), IndexBodies::nameAfter)
+                .filter(name -> !holders.indices().existing().containsKey(name)
+                        && !holders.declared().has(Section.Indices.named(name)))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Adds the request that gives the index its declared aliases. It takes them off an index that has them alone. */

@@ -246,13 +246,14 @@ public record ContentStatusFactory(ClusterContent resource, Instant now, WriteWa
 
     private Message commands(ObjectFinding finding) {
         Message commands = new Message("", "", finding.remedies());
-        return finding.request() == null
-                ? commands
-                : commands.followedBy(Remedies.request(
-                        resource.getMetadata().getNamespace(),
-                        resource.getSpec().clusterRef(),
-                        finding.request().purpose(),
-                        finding.request().words().toArray(String[]::new)));
+        for (ObjectFinding.AdvisedRequest request : finding.requests()) {
+            commands = commands.followedBy(Remedies.request(
+                    resource.getMetadata().getNamespace(),
+                    resource.getSpec().clusterRef(),
+                    request.purpose(),
+                    request.words().toArray(String[]::new)));
+        }
+        return commands;
     }
 
     private static String name(ObjectId id) {

@@ -54,7 +54,8 @@ record CopyFromRule(AliasHolders holders) {
                         new CopyProgress(id, body, source, holders.indices())
                                 .addedTo(Decision.unchanged(entry(id, body)));
                 };
-        return warning(id, body).map(decision::withWarning).orElse(decision);
+        Decision warned = warning(id, body).map(decision::withWarning).orElse(decision);
+        return new RecreatedIndexRule(holders).problem(id).map(warned::withProblem).orElse(warned);
     }
 
     /** An index that starts empty also gets the free aliases that the spec declares on the indices before it. */
@@ -233,7 +234,7 @@ record CopyFromRule(AliasHolders holders) {
                     .aliased()
                     .getOrDefault(holder, AliasedIndex.UNKNOWN)
                     .meta();
-            if (earlier(meta).contains(id.name())) {
+            if (CopyMarkers.earlier(meta).contains(id.name())) {
                 return refuse(
                         id,
                         body,
@@ -324,7 +325,7 @@ record CopyFromRule(AliasHolders holders) {
             return Optional.of(kept(id, source.get()));
         }
         boolean isEmptyStart = stored(source.get()).isEmpty()
-                && earlier(stored(id.name()).orElseThrow().mappings().path("_meta"))
+                && CopyMarkers.earlier(stored(id.name()).orElseThrow().mappings().path("_meta"))
                         .isEmpty();
         return isEmptyStart
                 ? Optional.of(new ObjectFinding(
@@ -339,7 +340,8 @@ record CopyFromRule(AliasHolders holders) {
                         id,
                         ContentReason.OldIndexKept,
                         old + " stays, hidden and blocked for writes, with its documents from before the switch to "
-                                + successor(old))
+                                + successor(old) + ". Before you delete it, make sure that no client writes to its name:"
+                                + " such a write creates it again, and searches through the aliases miss that document")
                 .withRequest("To delete it", "DELETE", "/" + UrlText.of(old));
     }
 
@@ -377,14 +379,7 @@ record CopyFromRule(AliasHolders holders) {
 
     private boolean wasCopied(String name, String source) {
         return successor(source).equals(name)
-                || earlier(stored(name).orElseThrow().mappings().path("_meta")).contains(source);
-    }
-
-    private static List<String> earlier(JsonNode meta) {
-        return meta.path(CopyMarkers.EARLIER)
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+                || CopyMarkers.earlier(stored(name).orElseThrow().mappings().path("_meta")).contains(source);
     }
 
     /** Whether the index exists, and is no unfinished copy. */

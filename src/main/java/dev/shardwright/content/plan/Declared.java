@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  *
  * @param bodies those that are valid. The body of a setting is its value
  * @param invalid the others
+ * @param mayCopy whether the spec may use copyFrom
  */
-public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> invalid) {
-    public static final Declared NOTHING = new Declared(Map.of(), Map.of());
+public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFinding> invalid, boolean mayCopy) {
+    public static final Declared NOTHING = new Declared(Map.of(), Map.of(), false);
 
     private static final int MOST_BYTES = 1 << 20;
 
@@ -50,7 +51,7 @@ public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFindi
             }
         }
         bodies.keySet().removeAll(invalid.keySet());
-        return new Declared(bodies, invalid);
+        return new Declared(bodies, invalid, spec.clusterRef() != null);
     }
 
     /**

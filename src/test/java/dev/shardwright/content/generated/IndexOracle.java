@@ -51,7 +51,8 @@ final class IndexOracle {
             JsonNode old = before.has(name) ? before.get(name) : index.getValue();
             boolean hasMappings = hasMappings(name, spec.path(name).path("mappings"), old, index.getValue());
             boolean hasSettings = hasSettings(name, spec.path(name).path("settings"), old, index.getValue());
-            boolean isInEffect = aliases.areInEffect(name, !hasMappings || !hasSettings) && hasMappings && hasSettings;
+            boolean hasOtherProblem = !hasMappings || !hasSettings || sparesDocuments(spec.path(name), after, status);
+            boolean isInEffect = aliases.areInEffect(name, hasOtherProblem) && hasMappings && hasSettings;
             List<String> problems = Story.reasons(status.problems(), "indices/" + name);
             assertThat(problems.isEmpty())
                     .as("no problem of %s in %s", name, after)
@@ -83,10 +84,23 @@ final class IndexOracle {
         if (server.isReal()) {
             request.set("mappings", MappingOracle.forCreation(body.path("mappings")));
         }
-        if (!AliasOracle.isContradictory(status, name)) {
+        if (!AliasOracle.isContradictory(status, name) && !sparesDocuments(body, after, status)) {
             assertRefused("/" + name + "?wait_for_active_shards=0", request, after);
         }
         return false;
+    }
+
+    /** Whether the status reports a held alias, and an index with documents has one of the aliases of this body. */
+    private boolean sparesDocuments(JsonNode body, JsonNode after, ClusterContentStatus status) {
+        return status.problems().stream().anyMatch(problem -> problem.reason().equals("ReindexNeeded"))
+                && after.propertyStream()
+                        .filter(index -> body.path("aliases")
+                                .propertyStream()
+                                .anyMatch(alias -> index.getValue().path("aliases").has(alias.getKey())))
+                        .anyMatch(index -> server.get("/" + index.getKey() + "/_stats/indexing")
+                                        .at("/_all/primaries/indexing/index_total")
+                                        .asLong()
+                                > 0);
     }
 
     private boolean hasMappings(String index, JsonNode declared, JsonNode before, JsonNode after) {

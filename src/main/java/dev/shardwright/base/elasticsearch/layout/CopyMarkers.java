@@ -1,5 +1,7 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.util.Digest;
 
@@ -22,6 +24,11 @@ public final class CopyMarkers {
     private static final String SWITCHED = ".shardwright.switched.";
 
     private CopyMarkers() {}
+
+    /** The indices whose place a copy has taken, from the _meta of its mappings. */
+    public static List<String> earlier(JsonNode meta) {
+        return meta.path(EARLIER).valueStream().map(JsonNode::asText).toList();
+    }
 
     /** The hidden alias that a copy gets in the request that moves the aliases, and has until it is finished. */
     public static String switchedAlias(String copy) {

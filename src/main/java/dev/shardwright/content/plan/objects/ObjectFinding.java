@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan.objects;
 
+import java.util.stream.Stream;
 import dev.shardwright.api.Remedy;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.kubernetes.Message;
@@ -9,11 +10,11 @@ import java.util.List;
  * A problem of an object, or a warning about it.
  *
  * @param edit the entry of spec.indices that solves it; null if there is none
- * @param request what a user can send to the cluster; null if there is nothing
+ * @param requests what a user can send to the cluster, in this order
  * @param remedies the commands of kubectl that help
  */
 public record ObjectFinding(
-        ObjectId id, ContentReason reason, String message, String edit, AdvisedRequest request, List<Remedy> remedies) {
+        ObjectId id, ContentReason reason, String message, String edit, List<AdvisedRequest> requests, List<Remedy> remedies) {
     /**
      * A request that a user can send to the cluster, and what it is for.
      *
@@ -22,18 +23,19 @@ public record ObjectFinding(
     public record AdvisedRequest(String purpose, List<String> words) {}
 
     public ObjectFinding(ObjectId id, ContentReason reason, String message) {
-        this(id, reason, message, null, null, List.of());
+        this(id, reason, message, null, List.of(), List.of());
     }
 
     public ObjectFinding(ObjectId id, ContentReason reason, Message message) {
-        this(id, reason, message.withoutRemedies().text(), null, null, message.remedies());
+        this(id, reason, message.withoutRemedies().text(), null, List.of(), message.remedies());
     }
 
     public ObjectFinding withEdit(String entry) {
-        return new ObjectFinding(id, reason, message, entry, request, remedies);
+        return new ObjectFinding(id, reason, message, entry, requests, remedies);
     }
 
     public ObjectFinding withRequest(String purpose, String... words) {
-        return new ObjectFinding(id, reason, message, edit, new AdvisedRequest(purpose, List.of(words)), remedies);
+        List<AdvisedRequest> all = Stream.concat(requests.stream(), Stream.of(new AdvisedRequest(purpose, List.of(words)))).toList();
+        return new ObjectFinding(id, reason, message, edit, all, remedies);
     }
 }
