@@ -153,6 +153,10 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
                 || (old.hidden() && old.aliases().isEmpty())) {
             return;
         }
+        if (old.aliases().contains(patternAlias())) {
+            cluster.require(api -> api.putSettings(old(), Map.of(CopyMarkers.HIDDEN, Optional.empty())));
+            cluster.require(api -> api.changeAliases(List.of(new AliasAction.Remove(patternAlias(), old()))));
+        }
         Map<String, Optional<String>> settings = new TreeMap<>(more);
         settings.put(CopyMarkers.COPY_TO, Optional.empty());
         cluster.require(api -> api.putSettings(old(), settings));
@@ -223,6 +227,9 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
     /** Moves all aliases in one request. If the name of the old index becomes one, that request deletes the index. */
     public void moveAliases() {
         NewIndexBody body = body();
+        if (!body.takesNameOf(old())) {
+            hideBehindPatternAlias();
+        }
         Set<String> inUse =
                 cluster.ask(DataApi::aliases).stream().map(AliasInfo::alias).collect(Collectors.toSet());
         Map<String, ObjectNode> ofOld = cluster.require(api -> api.aliasOptions(old()));
@@ -233,6 +240,9 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
                 name(),
                 CopyMarkers.switchedAlias(name()),
                 JsonNodeFactory.instance.objectNode().put("is_hidden", true)));
+        if (ofOld.containsKey(patternAlias())) {
+            added.add(new NewAlias(name(), patternAlias(), JsonNodeFactory.instance.objectNode()));
+        }
         requireAccepted(
                 cluster.ask(api -> body.takesNameOf(old())
                         ? TargetCluster.logDeletion(
@@ -241,6 +251,30 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
                                 api.swap(List.of(old()), added))
                         : api.moveAliases(old(), List.copyOf(ofOld.keySet()), added)),
                 "the aliases could not be moved");
+    }
+
+    /**
+     * Lets patterns find the old index only through an alias, which moves with the others. No request hides one index
+     * and shows another, so a pattern would otherwise find both, none, or the outdated one.
+     */
+    private void hideBehindPatternAlias() {
+        if (requireOld(all()).hidden()) {
+            return;
+        }
+        String failure = "index " + old() + " could not be hidden";
+        requireAccepted(
+                cluster.ask(api -> api.changeAliases(List.of(new AliasAction.Add(patternAlias(), old(), false)))),
+                failure);
+        // With the marker, the ClusterContent shows the index again if this request arrives after a revert.
+        requireAccepted(
+                cluster.ask(api -> api.putSettings(
+                        old(),
+                        Map.of(CopyMarkers.HIDDEN, Optional.of("true"), CopyMarkers.COPY_TO, Optional.of(name())))),
+                failure);
+    }
+
+    private String patternAlias() {
+        return CopyMarkers.patternAlias(old());
     }
 
     /**
@@ -254,7 +288,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
         TargetCluster.accepted(outcome);
     }
 
-    /** Hides the old index, and then shows the new one. The old one loses its policy, which could delete it. */
+    /** Shows the new index. The old one stays hidden, and loses its policy, which could delete it. */
     public void finish() {
         searches().end();
         Map<String, IndexDetails> all = all();
@@ -282,8 +316,12 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
             }
             cluster.require(api -> api.putSettings(name(), settings));
         }
-        // A declared block can refuse this, and the marker then does no harm.
-        cluster.attempt(api -> api.changeAliases(List.of(new AliasAction.Remove(marker, name()))));
+        List<AliasAction> removals = copy.aliases().stream()
+                .filter(CopyMarkers::isMarker)
+                .<AliasAction>map(alias -> new AliasAction.Remove(alias, name()))
+                .toList();
+        // A declared block can refuse this, and the markers then do no harm.
+        cluster.ask(api -> api.changeAliases(removals));
     }
 
     private IndexDetails requireOld(Map<String, IndexDetails> all) {

@@ -1,5 +1,8 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
@@ -23,6 +26,11 @@ public final class CopyMarkers {
 
     private static final String SWITCHED = ".shardwright.switched.";
 
+    private static final String FOR_PATTERNS = ".shardwright-switch.";
+
+    /** Two parts of this size and the text between them fit into the 255 bytes of a name. */
+    private static final int LONGEST_PART = 117;
+
     private CopyMarkers() {}
 
     /** The indices whose place a copy has taken, from the _meta of its mappings. */
@@ -35,8 +43,23 @@ public final class CopyMarkers {
         return SWITCHED + Digest.shortOf(copy) + CopyName.END;
     }
 
+    /**
+     * The alias through which patterns find the current index while both are hidden. It begins and ends with the name
+     * of the old index, so each pattern with a wildcard that matches this name matches the alias, too.
+     */
+    public static String patternAlias(String old) {
+        String end = new StringBuilder(start(new StringBuilder(old).reverse().toString())).reverse().toString();
+        return start(old) + FOR_PATTERNS + end;
+    }
+
+    private static String start(String name) {
+        CharBuffer read = CharBuffer.wrap(name);
+        StandardCharsets.UTF_8.newEncoder().encode(read, ByteBuffer.allocate(LONGEST_PART), true);
+        return name.substring(0, read.position());
+    }
+
     /** Whether an alias is such a marker, and not one of an application. */
     public static boolean isMarker(String alias) {
-        return alias.startsWith(SWITCHED);
+        return alias.startsWith(SWITCHED) || alias.contains(FOR_PATTERNS);
     }
 }
