@@ -160,7 +160,7 @@ rules:
   - notJudged: the documents are copied to it, and writes are blocked for a moment. dryRun shows what it lacks
     edits: [{field: indices.NAME, is: [added], if: has(edit.value.copyFrom)}]
   - loses: access
-    because: an alias moves to this empty index
+    because: an alias would move to this empty index. The operator refuses that if the old one has documents
     edits:
       - field: indices.NAME
         is: [added]

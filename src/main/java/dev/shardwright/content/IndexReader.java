@@ -1,7 +1,5 @@
 package dev.shardwright.content;
 
-import dev.shardwright.content.plan.RecreatedIndexRule;
-import dev.shardwright.content.plan.objects.Bodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.snapshot.Migration;
@@ -15,7 +13,9 @@ import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.content.plan.AliasRule;
 import dev.shardwright.content.plan.CopyFrom;
 import dev.shardwright.content.plan.IndexRule;
+import dev.shardwright.content.plan.RecreatedIndexRule;
 import dev.shardwright.content.plan.objects.AliasMove;
+import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ContentRecord;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Observed;
@@ -106,9 +106,12 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String name : declared.keySet()) {
             boolean isEdited = !entry(name).spec().equals(Bodies.digest(declared.get(name)));
-            for (String alias : aliasesOf(name).filter(one -> isEdited || open.contains(one)).toList()) {
+            for (String alias : aliasesOf(name)
+                    .filter(one -> isEdited || open.contains(one))
+                    .toList()) {
                 List<String> holders = options.keySet().stream()
-                        .filter(index -> !index.equals(name) && options.get(index).containsKey(alias))
+                        .filter(index ->
+                                !index.equals(name) && options.get(index).containsKey(alias))
                         .toList();
                 if (holders.size() == 1
                         && (existing.containsKey(name)
@@ -163,7 +166,8 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         existing.putAll(byName(rest, ContentApi::indices));
         List<String> replaced = declared.keySet().stream()
                 .filter(existing::containsKey)
-                .flatMap(name -> CopyMarkers.earlier(existing.get(name).mappings().path("_meta")).stream())
+                .flatMap(name ->
+                        CopyMarkers.earlier(existing.get(name).mappings().path("_meta")).stream())
                 .distinct()
                 .filter(name -> !existing.containsKey(name) && !rest.contains(name))
                 .toList();

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacedIndexTest {
     private static final String NEW =
             "goods-2: {copyFrom: goods-1, mappings: {properties: {price: {type: long}}}, aliases: {goods: {}}}";
-    private static final String WITHOUT_FIELD = "goods-2: {mappings: {properties: {price: {type: long}}}, aliases: {goods: {}}}";
+    private static final String WITHOUT_FIELD =
+            "goods-2: {mappings: {properties: {price: {type: long}}}, aliases: {goods: {}}}";
     private static final long BEFORE_COPY = 1000;
     private static final long AFTER_COPY = 3000;
 
@@ -64,9 +65,8 @@ class ReplacedIndexTest {
         assertThat(world.state()).contains("Stalled OldIndexWritten: indices/goods-2: goods-1 exists again");
         assertThat(world.status().remedies())
                 .extracting(Remedy::sentence)
-                .satisfiesExactly(
-                        copy -> assertThat(copy).contains("POST /_reindex"),
-                        deletion -> assertThat(deletion).contains("DELETE /goods-1"));
+                .satisfiesExactly(copy -> assertThat(copy).contains("POST /_reindex"), deletion -> assertThat(deletion)
+                        .contains("DELETE /goods-1"));
         world.assertIdle();
 
         world.content.deleteIndex("goods-1");

@@ -75,7 +75,7 @@ public class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKube
     public RecoveryState recovery = RecoveryState.NONE;
     public Optional<String> redObservation = Optional.empty();
     /** The roles.yml of the nodes. */
-    public String roles = "";
+    public String roles = "{}";
 
     public Optional<String> home = Optional.of("0123456789abcdef0123");
     public String identity = "here";

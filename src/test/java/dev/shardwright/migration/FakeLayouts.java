@@ -36,6 +36,9 @@ import java.util.stream.Stream;
 
 /** The mappings of a fake cluster, and the documents of its control indices. */
 final class FakeLayouts implements LayoutApi {
+    /** The roles that the API lists. */
+    final Map<String, JsonNode> roles = new HashMap<>();
+
     final Map<String, ObjectNode> mappings = new HashMap<>();
     final Map<String, JsonNode> documents = new HashMap<>();
     /** What the answer about a data stream has beside its name. */
@@ -78,6 +81,9 @@ final class FakeLayouts implements LayoutApi {
             switch (method.getName()) {
                 case "putObject" -> templates.add((String) arguments[1]);
                 case "deleteObject" -> templates.remove((String) arguments[1]);
+                case "objects" -> {
+                    return accepted(Optional.of(Map.copyOf(roles)));
+                }
                 case "putIndexSettings" -> {
                     return putSettings(cluster.indices.get((String) arguments[0]), (Map<?, ?>) arguments[1]);
                 }

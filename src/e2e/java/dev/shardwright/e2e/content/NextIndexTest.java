@@ -107,7 +107,9 @@ class NextIndexTest {
             writer.get();
         }
         server.require("POST", "/goods-*/_refresh", null);
-        assertThat(server.get("/_alias/goods").fieldNames()).toIterable().containsExactlyInAnyOrder("goods-2", "goods-3");
+        assertThat(server.get("/_alias/goods").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("goods-2", "goods-3");
         assertThat(count("goods-1")).isPositive().isLessThan(count("goods-2"));
         assertThat(count("goods-2") + count("goods-3")).isEqualTo(written.get());
     }

@@ -1,11 +1,11 @@
 package dev.shardwright.content.plan;
 
-import dev.shardwright.base.elasticsearch.UrlText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.base.elasticsearch.layout.IndexBodies;
@@ -73,7 +73,8 @@ record AliasReturnRule(AliasHolders holders) {
     }
 
     /** Why an alias stays on its holder; empty if it may move. What is not known counts against the move. */
-    private Optional<ObjectFinding> refusal(ObjectId id, String alias, String holder, List<AliasMove> moves, ContentPlan plan) {
+    private Optional<ObjectFinding> refusal(
+            ObjectId id, String alias, String holder, List<AliasMove> moves, ContentPlan plan) {
         Optional<ObjectNode> creation = creation(id, plan);
         if (creation.isEmpty()
                 && moves.stream().anyMatch(move -> move.isOff(alias, id.name()) && lacksLaterWrites(move, holder))) {
@@ -116,7 +117,8 @@ record AliasReturnRule(AliasHolders holders) {
      */
     private ObjectFinding empty(ObjectId id, String holder, Optional<ObjectNode> creation) {
         String cause = creation.isPresent()
-                ? "it is not created, because its aliases would leave the documents of " + holder + " for an empty index. "
+                ? "it is not created, because its aliases would leave the documents of " + holder
+                        + " for an empty index. "
                 : "its aliases stay on " + holder + ", because it is empty, and lacks the documents of that index. ";
         String copy = creation.isPresent()
                 ? "Add copyFrom: " + holder
@@ -129,7 +131,11 @@ record AliasReturnRule(AliasHolders holders) {
         return creation.isEmpty()
                 ? overruled(problem, body, holders, purpose)
                 : overruled(
-                        problem.withRequest(purpose + ", create it", "PUT", "/" + UrlText.of(id.name()), creation.get().toString()),
+                        problem.withRequest(
+                                purpose + ", create it",
+                                "PUT",
+                                "/" + UrlText.of(id.name()),
+                                creation.get().toString()),
                         body,
                         holders,
                         "Then move the aliases");

@@ -55,7 +55,10 @@ record CopyFromRule(AliasHolders holders) {
                                 .addedTo(Decision.unchanged(entry(id, body)));
                 };
         Decision warned = warning(id, body).map(decision::withWarning).orElse(decision);
-        return new RecreatedIndexRule(holders).problem(id).map(warned::withProblem).orElse(warned);
+        return new RecreatedIndexRule(holders)
+                .problem(id)
+                .map(warned::withProblem)
+                .orElse(warned);
     }
 
     /** An index that starts empty also gets the free aliases that the spec declares on the indices before it. */
@@ -325,7 +328,8 @@ record CopyFromRule(AliasHolders holders) {
             return Optional.of(kept(id, source.get()));
         }
         boolean isEmptyStart = stored(source.get()).isEmpty()
-                && CopyMarkers.earlier(stored(id.name()).orElseThrow().mappings().path("_meta"))
+                && CopyMarkers.earlier(
+                                stored(id.name()).orElseThrow().mappings().path("_meta"))
                         .isEmpty();
         return isEmptyStart
                 ? Optional.of(new ObjectFinding(
@@ -340,7 +344,8 @@ record CopyFromRule(AliasHolders holders) {
                         id,
                         ContentReason.OldIndexKept,
                         old + " stays, hidden and blocked for writes, with its documents from before the switch to "
-                                + successor(old) + ". Before you delete it, make sure that no client writes to its name:"
+                                + successor(old)
+                                + ". Before you delete it, make sure that no client writes to its name:"
                                 + " such a write creates it again, and searches through the aliases miss that document")
                 .withRequest("To delete it", "DELETE", "/" + UrlText.of(old));
     }
@@ -379,7 +384,8 @@ record CopyFromRule(AliasHolders holders) {
 
     private boolean wasCopied(String name, String source) {
         return successor(source).equals(name)
-                || CopyMarkers.earlier(stored(name).orElseThrow().mappings().path("_meta")).contains(source);
+                || CopyMarkers.earlier(stored(name).orElseThrow().mappings().path("_meta"))
+                        .contains(source);
     }
 
     /** Whether the index exists, and is no unfinished copy. */

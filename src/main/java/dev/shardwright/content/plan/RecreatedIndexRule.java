@@ -1,8 +1,8 @@
 package dev.shardwright.content.plan;
 
-import dev.shardwright.base.elasticsearch.UrlText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.content.plan.objects.AliasMove;
@@ -59,7 +59,8 @@ public final class RecreatedIndexRule {
     /** The problem of a declared index if one that it has replaced exists again, and may have documents. */
     Optional<ObjectFinding> problem(ObjectId id) {
         return recreated(id.name(), holders.indices().existing()).stream()
-                .filter(old -> !AliasMove.NO_WRITES.equals(holders.indices().writes().get(old)) && !hasOtherUse(old))
+                .filter(old ->
+                        !AliasMove.NO_WRITES.equals(holders.indices().writes().get(old)) && !hasOtherUse(old))
                 .findFirst()
                 .map(old -> written(id, old));
     }

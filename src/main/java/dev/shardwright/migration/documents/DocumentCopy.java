@@ -282,7 +282,7 @@ public final class DocumentCopy {
     }
 
     public IndexSwitch indexSwitch() {
-        return new IndexSwitch(migration.getSpec(), target);
+        return new IndexSwitch(migration.getSpec(), target, new ClusterRoles(migration, workers.kubernetes(), target));
     }
 
     private CopyOrder.IndexCopy indexCopy(WantedCopy copy, CopyLedger ledger) {

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
@@ -25,6 +26,7 @@ import dev.shardwright.base.util.Json;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.NewIndexBody;
+import dev.shardwright.migration.documents.plan.RoleRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.replace.SwapRule;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
  * The requests with which a copy takes the place of its old index in the same cluster. Only the {@link CopyMarkers} show
  * how far this is, so each method can be repeated, also in a cluster that was recovered meanwhile.
  */
-public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
+public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRoles roles) {
     public static String notOpen(String old) {
         return "Index " + old + " does not exist, or is closed. Open or restore it.";
     }
@@ -67,9 +69,22 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster) {
                         + found.aliases().fieldNames().next() + ", so clients may use it. Remove that alias.");
     }
 
-    /** What would make the switch fail, or the writes after it; empty if nothing would. */
+    /** What would make the switch fail, or the requests after it; empty if nothing would. */
     public Optional<String> obstacle() {
-        return conflict().or(this::missingPipeline).or(this::takenAlias);
+        return conflict().or(this::missingPipeline).or(this::takenAlias).or(this::lostPrivileges);
+    }
+
+    private Optional<String> lostPrivileges() {
+        return new RoleRule(old(), body(), dropped()).obstacle(roles.read());
+    }
+
+    private List<String> dropped() {
+        return Json.parse(spec.newIndex().definition())
+                .orElseThrow()
+                .path("drop")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /**

@@ -94,9 +94,9 @@ final class IndexOracle {
     private boolean sparesDocuments(JsonNode body, JsonNode after, ClusterContentStatus status) {
         return status.problems().stream().anyMatch(problem -> problem.reason().equals("ReindexNeeded"))
                 && after.propertyStream()
-                        .filter(index -> body.path("aliases")
-                                .propertyStream()
-                                .anyMatch(alias -> index.getValue().path("aliases").has(alias.getKey())))
+                        .filter(index -> body.path("aliases").propertyStream().anyMatch(alias -> index.getValue()
+                                .path("aliases")
+                                .has(alias.getKey())))
                         .anyMatch(index -> server.get("/" + index.getKey() + "/_stats/indexing")
                                         .at("/_all/primaries/indexing/index_total")
                                         .asLong()

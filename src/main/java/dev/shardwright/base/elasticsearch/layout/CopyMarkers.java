@@ -1,12 +1,12 @@
 package dev.shardwright.base.elasticsearch.layout;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.util.Digest;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The markers on an index and on its copy in the same cluster. They are a part of the indices, so each snapshot has the
@@ -48,7 +48,9 @@ public final class CopyMarkers {
      * of the old index, so each pattern with a wildcard that matches this name matches the alias, too.
      */
     public static String patternAlias(String old) {
-        String end = new StringBuilder(start(new StringBuilder(old).reverse().toString())).reverse().toString();
+        String end = new StringBuilder(start(new StringBuilder(old).reverse().toString()))
+                .reverse()
+                .toString();
         return start(old) + FOR_PATTERNS + end;
     }
 

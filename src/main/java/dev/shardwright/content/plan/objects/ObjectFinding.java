@@ -1,10 +1,10 @@
 package dev.shardwright.content.plan.objects;
 
-import java.util.stream.Stream;
 import dev.shardwright.api.Remedy;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.kubernetes.Message;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A problem of an object, or a warning about it.
@@ -14,7 +14,12 @@ import java.util.List;
  * @param remedies the commands of kubectl that help
  */
 public record ObjectFinding(
-        ObjectId id, ContentReason reason, String message, String edit, List<AdvisedRequest> requests, List<Remedy> remedies) {
+        ObjectId id,
+        ContentReason reason,
+        String message,
+        String edit,
+        List<AdvisedRequest> requests,
+        List<Remedy> remedies) {
     /**
      * A request that a user can send to the cluster, and what it is for.
      *
@@ -35,7 +40,9 @@ public record ObjectFinding(
     }
 
     public ObjectFinding withRequest(String purpose, String... words) {
-        List<AdvisedRequest> all = Stream.concat(requests.stream(), Stream.of(new AdvisedRequest(purpose, List.of(words)))).toList();
+        List<AdvisedRequest> all = Stream.concat(
+                        requests.stream(), Stream.of(new AdvisedRequest(purpose, List.of(words))))
+                .toList();
         return new ObjectFinding(id, reason, message, edit, all, remedies);
     }
 }

@@ -69,6 +69,11 @@ public record CopyLogins(Migration migration, Side side) {
         return user;
     }
 
+    /** Whether this is the name of the role of any Job. */
+    public static boolean isRole(String name) {
+        return name.matches("migration-.+-(reader|writer)-[0-9a-f]{10}");
+    }
+
     /** With the UID, a role that an earlier Migration has left behind is no obstacle. */
     private String roleName() {
         return "migration-" + name() + "-"
