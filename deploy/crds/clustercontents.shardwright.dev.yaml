@@ -93,6 +93,14 @@ spec:
                   description: The rate and the pods of the copies for copyFrom. A
                     change begins a running copy again.
                   properties:
+                    maxBlockSeconds:
+                      description: "The longest time in seconds for which a copy blocks\
+                        \ writes to its old index. Default: 20. The application must\
+                        \ repeat its writes for longer than this. A change does not\
+                        \ begin a copy again."
+                      maximum: 604800
+                      minimum: 10
+                      type: integer
                     maxBytesPerSec:
                       description: "How fast each copy reads its old index, for example\
                         \ 50mb or unlimited. Default: 20mb."

@@ -897,6 +897,20 @@ spec:
                 documents:
                   description: How many documents were compared and match.
                   type: integer
+                failedAttempts:
+                  description: "The attempts to switch that would have blocked writes\
+                    \ for too long, or have. Absent if there are none."
+                  properties:
+                    count:
+                      description: How many there were with this limit.
+                      type: integer
+                    lastAt:
+                      description: When the last one ended (RFC 3339).
+                      type: string
+                    maxBlockSeconds:
+                      description: The limit that they had.
+                      type: integer
+                  type: object
                 finishedAt:
                   description: "When it ended, successfully or not (RFC 3339). Afterwards\
                     \ the operator does nothing more, except a roll-back if you request\

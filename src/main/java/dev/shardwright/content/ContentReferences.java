@@ -2,6 +2,7 @@ package dev.shardwright.content;
 
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.LinkState;
@@ -91,6 +92,10 @@ final class ContentReferences implements WorkflowReconciler.RelatedObjects {
                     about(copy) + " begins, with Migration "
                             + copy.getMetadata().getName());
         }
+    }
+
+    void changeCopy(Migration copy, Cutover cutover) {
+        kubernetes.remember(kubernetes.api().patchSpec(copy, Map.of("cutover", cutover)));
     }
 
     void endCopy(ClusterContent content, Migration copy) {

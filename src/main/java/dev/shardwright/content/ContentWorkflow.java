@@ -108,6 +108,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
                 .withEdits(declared, observed);
         CopyMigrations copies = new CopyMigrations(run.resource(), declared, owners, observed.indices());
         copies.surplus().forEach(copy -> references.endCopy(run.resource(), copy));
+        copies.relimited().forEach(copy -> references.changeCopy(copy.getKey(), copy.getValue()));
         if (spec().dryRun()) {
             copies.missing(plan).forEach(copy -> references.beginCopy(run.resource(), copy));
             run.write(report().dryRun(declared, access.warn(plan)));

@@ -3,6 +3,7 @@ package dev.shardwright.migration;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.workflow.FailedException;
@@ -100,7 +101,17 @@ final class AliasCutover implements CutoverSteps {
         indices().unmarkBlock();
     }
 
-    /** The time limit of the block does not end this step, because the request that moves the aliases may be on its way. */
+    @Override
+    public MigrationStatus switching(long documents, SourceIndices source) {
+        return context.report().at(Phase.Switching).toBuilder()
+                .documents(documents)
+                .build();
+    }
+
+    /**
+     * The time limit of the block ends this step only until the status has switchedAt. From then on, the request that
+     * moves the aliases may be on its way, and the old index must stay blocked.
+     */
     @Override
     public void switchApplication() {
         IndexSwitch indices = indices();
@@ -120,7 +131,7 @@ final class AliasCutover implements CutoverSteps {
             return;
         }
         // This write is refused if the Migration was deleted in the meantime.
-        context.write(context.report().checked());
+        context.next(context.report().checked());
         indices.moveAliases();
         context.write(context.report().at(Phase.StartingPolicies));
     }
@@ -167,7 +178,9 @@ final class AliasCutover implements CutoverSteps {
     @Override
     public Usage usage() {
         try {
-            if (context.phase() == Phase.Switching && !continuesAfterSwitch()) {
+            if (context.phase() == Phase.Switching
+                    && context.status().switchedAt() != null
+                    && !continuesAfterSwitch()) {
                 switchApplication();
             }
         } catch (FailedException e) {

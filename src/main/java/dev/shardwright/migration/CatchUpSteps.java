@@ -25,6 +25,10 @@ final class CatchUpSteps {
             throw new WaitingException(
                     MigrationReason.BlockTooLong, context.report().blockTooLong());
         }
+        if (context.limit().nextAttempt(context.now()).isPresent()) {
+            throw new WaitingException(
+                    MigrationReason.CatchUpCopying, context.report().betweenAttempts());
+        }
         boolean isEdited = !context.migration()
                 .getMetadata()
                 .getGeneration()
@@ -64,10 +68,8 @@ final class CatchUpSteps {
     /** Blocks writes, unless another round would be shorter, or the block would take too long. */
     void decideAfter(CatchUpStatus round) {
         context.next(
-                switch (CatchUp.after(
-                        round.expectedBlockSeconds(),
-                        context.catchUp().expectedBlockSeconds(),
-                        context.spec().cutover().maxBlockSeconds())) {
+                switch (context.limit()
+                        .after(round.expectedBlockSeconds(), context.catchUp().expectedBlockSeconds())) {
                     case Repeat -> context.report().catchingUp(context.method().catchUpPhase(), round);
                     case Wait -> context.report().tooSlow(round);
                     case Block -> context.report().blocking(round);

@@ -1,7 +1,7 @@
 package dev.shardwright.migration;
 
 import dev.shardwright.api.Reason;
-import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
@@ -71,10 +71,8 @@ sealed interface CutoverSteps permits ServiceCutover, AliasCutover {
         return Optional.empty();
     }
 
-    /** The lifecycle policies that the copies get after the switch. */
-    default List<PendingPolicy> pendingPolicies(SourceIndices source) {
-        return List.of();
-    }
+    /** The status with which the switch begins, after the last order to the Job. */
+    MigrationStatus switching(long documents, SourceIndices source);
 
     /** Records in the source that its write block is that of this Migration. It comes before the block. */
     void markBlocked();

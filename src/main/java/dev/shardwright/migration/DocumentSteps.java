@@ -6,7 +6,6 @@ import dev.shardwright.api.snapshot.CatchUpStatus;
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
-import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
@@ -200,8 +199,7 @@ final class DocumentSteps implements CopyMethod {
                 moved = context.now();
                 if (moved.isAfter(start.plus(ATTEMPT))) {
                     throw new WaitingException(
-                            running(),
-                            "copying replicas on the target: " + (left.copying() + left.unassigned()) + " left");
+                            running(), "copying replicas: " + (left.copying() + left.unassigned()) + " left");
                 }
             } else if (left.unassigned() == 0 || context.now().isAfter(moved.plus(REPLICAS_START))) {
                 return left.unassigned();
@@ -293,7 +291,6 @@ final class DocumentSteps implements CopyMethod {
             return;
         }
         detachRemoved(source);
-        List<PendingPolicy> policies = cutover.pendingPolicies(source);
         DocumentCopy.Count count = copy.count();
         // A write block does not keep aliases, mappings or settings from changing.
         Optional<String> changed =
@@ -311,7 +308,7 @@ final class DocumentSteps implements CopyMethod {
         }
         if (!context.reopens(
                 MigrationReason.ClusterChanging, cutover.runningSnapshot().map(Message::of))) {
-            context.next(context.report().switching(count.documents(), policies));
+            context.next(cutover.switching(count.documents(), source));
         }
     }
 
@@ -428,7 +425,8 @@ final class DocumentSteps implements CopyMethod {
         Optional<Message> trouble = copy.trouble(context.now());
         throw trouble.isPresent()
                 ? new WaitingException(MigrationReason.JobNotRunning, trouble.get())
-                : new WaitingException(running(), progress.text());
+                : new WaitingException(
+                        running(), progress.text(task == Task.Compare ? copy.countOrdered() : Optional.empty()));
     }
 
     /** Begins another round if that can help. Otherwise the workflow waits, or ends the block. */

@@ -6,20 +6,22 @@ import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Cutover.Move;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.api.snapshot.MigrationSide;
 import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.LinkState;
+import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Origin;
-import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.MigrationReferences;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.documents.DocumentCopy;
+import dev.shardwright.migration.plan.BlockLimit;
 import dev.shardwright.migration.plan.CatchUp;
 import dev.shardwright.migration.plan.HibernationRule;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
@@ -27,23 +29,14 @@ import dev.shardwright.migration.plan.TrafficSwitch;
 import dev.shardwright.migration.snapshots.CopyCheck;
 import dev.shardwright.migration.snapshots.CopyRound;
 import io.fabric8.kubernetes.api.model.Service;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 
 /** What the steps of one run of a Migration share: the resource, both clusters, and the time limit of the cutover. */
 final class MigrationContext {
-    /**
-     * The phases in which writes are blocked and can be allowed again without data loss, because the application still
-     * uses the source.
-     */
-    private static final Set<Phase> INTERRUPTIBLE =
-            EnumSet.of(Phase.Blocking, Phase.DeltaSnapshotting, Phase.DeltaRestoring, Phase.DeltaCopying);
-
     private final WorkflowRun<Migration, MigrationStatus> run;
     private final MigrationReferences references;
     private final MigrationClusters clusters;
@@ -55,10 +48,15 @@ final class MigrationContext {
         this.run = run;
         this.references = references;
         this.clusters = new MigrationClusters(
-                connections.at(() -> references.cluster(migration(), spec().source()), this::check),
-                connections.at(() -> references.cluster(migration(), spec().target()), this::check));
+                cluster(connections, MigrationSpec::source), cluster(connections, MigrationSpec::target));
         this.method = spec().copiesDocuments() ? new DocumentSteps(this) : new SnapshotSteps(this);
         this.cutover = spec().replacesIndex() ? new AliasCutover(this) : new ServiceCutover(this);
+    }
+
+    private TargetCluster cluster(TargetClusters connections, Function<MigrationSpec, MigrationSide> side) {
+        return connections
+                .at(() -> references.cluster(migration(), side.apply(spec())), this::check)
+                .limitedBy(() -> limit().ofCall(now()));
     }
 
     /** Writes were blocked for the longest time that the user allows. */
@@ -132,27 +130,14 @@ final class MigrationContext {
         run.annotate(Map.of(Origin.MARK_PENDING, "true"));
     }
 
-    /** How long writes can still be blocked; empty if they are not blocked. It is not positive if the time is over. */
-    private Optional<Duration> timeLeft() {
-        return Timestamps.parse(status().blockedAt())
-                .map(since -> Duration.between(
-                        run.now(), since.plusSeconds(spec().cutover().maxBlockSeconds())));
-    }
-
-    /** Whether writes have been blocked for the longest time that the user allows. */
-    boolean isOutOfTime() {
-        return timeLeft().filter(left -> !left.isPositive()).isPresent();
-    }
-
-    /** The time until the cutover is interrupted; empty if writes are not blocked, or the switch has begun. */
-    Optional<Duration> timeToInterruption() {
-        return INTERRUPTIBLE.contains(phase()) ? timeLeft() : Optional.empty();
+    BlockLimit limit() {
+        return BlockLimit.of(migration());
     }
 
     /** Ends the current step if the workflow must stop, or if writes were blocked for too long. */
     void check() {
         run.check();
-        if (INTERRUPTIBLE.contains(phase()) && isOutOfTime()) {
+        if (limit().untilInterruption(now()).filter(left -> !left.isPositive()).isPresent()) {
             throw new OutOfTimeException();
         }
     }

@@ -16,7 +16,9 @@ import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.migration.access.MigrationReferences;
+import dev.shardwright.migration.plan.BlockLimit;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -31,6 +33,9 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
      * clusters.
      */
     private static final Duration PAUSE_FOR_TARGET = Duration.ofSeconds(30);
+    /** The pause while a block is being ended, if the usual one would take most of the time that is left. */
+    private static final Duration PAUSE_NEAR_LIMIT = Duration.ofMillis(250);
+
     /** With these reasons, the Migration waits until the user changes the spec. */
     static final Set<Reason> NEEDS_USER =
             Set.of(MigrationReason.Waiting, MigrationReason.BlockTooLong, MigrationReason.DryRun);
@@ -120,11 +125,20 @@ final class MigrationWorkflow implements Workflow<MigrationStatus> {
 
     /** The pause before the next attempt. It ends no later than the time for which writes can be blocked. */
     private Duration pause(WaitingException why) {
-        Duration pause = context.method()
-                .pause(why.reason())
+        BlockLimit limit = context.limit();
+        Instant now = context.now();
+        if (limit.toEndBlock(now)
+                .filter(left -> left.compareTo(PAUSE.multipliedBy(2)) < 0)
+                .isPresent()) {
+            return PAUSE_NEAR_LIMIT;
+        }
+        Duration pause = limit.nextAttempt(now)
+                .filter(next -> context.phase() == Phase.Waiting)
+                .map(next -> Duration.between(now, next))
+                .or(() -> context.method().pause(why.reason()))
                 .or(() -> context.cutover().pause(why.reason()))
                 .orElseGet(() -> usualPause(why.reason()));
-        return context.timeToInterruption()
+        return limit.untilInterruption(now)
                 .filter(left -> left.compareTo(pause) < 0)
                 .orElse(pause);
     }

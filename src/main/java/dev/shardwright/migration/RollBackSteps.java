@@ -77,6 +77,10 @@ final class RollBackSteps {
         if (!context.status().blockedIndices().isEmpty()) {
             kept = context.clusters().allowWrites(indices);
             context.cutover().markOpen();
+            if (!MigrationStatusFactory.isBlockConfirmed(context.migration())) {
+                // A busy master can set the block after the request has timed out, but not after the mark.
+                kept = context.clusters().allowWrites(indices);
+            }
         }
         context.write(open.apply(
                 kept.isEmpty()

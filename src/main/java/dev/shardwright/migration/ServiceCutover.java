@@ -3,7 +3,7 @@ package dev.shardwright.migration;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.MigrationReason;
-import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
+import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.kubernetes.Message;
@@ -84,8 +84,8 @@ final class ServiceCutover implements CutoverSteps {
     }
 
     @Override
-    public List<PendingPolicy> pendingPolicies(SourceIndices source) {
-        return context.policies().pending(source);
+    public MigrationStatus switching(long documents, SourceIndices source) {
+        return context.report().switching(documents, context.policies().pending(source));
     }
 
     @Override
@@ -181,7 +181,10 @@ final class ServiceCutover implements CutoverSteps {
     }
 
     private void requireTimeLeft() {
-        if (context.isOutOfTime()) {
+        if (context.limit()
+                .left(context.now())
+                .filter(left -> !left.isPositive())
+                .isPresent()) {
             throw new FailedException(
                     MigrationReason.BlockTooLong,
                     "the application was not switched within the time in spec.cutover.maxBlockSeconds ("

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.Remedy;
+import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationSpec;
+import dev.shardwright.api.snapshot.MigrationSpecBuilder;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.Json;
+import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.fakes.FakeContent;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -327,11 +332,44 @@ class CopyFromTest {
     @Test
     void blockThatTookTooLongIsTriedAgainWithOneCommand() {
         declare(NEW);
+        Migration copy = copies().getFirst();
+        assertThat(copy.getSpec().cutover().maxBlockSeconds()).isEqualTo(20);
         report("{phase: Waiting, conditions: [{type: Succeeded, status: Unknown, reason: BlockTooLong}]}");
+        world.settle();
+        assertThat(world.state())
+                .contains("Stalled CannotCopy", "patch escontent", "{\"copyJob\":{\"maxBlockSeconds\":40}}");
+
+        world.edit("copyJob: {maxBlockSeconds: 40}\n" + indices(NEW)).settle();
+
+        assertThat(copies()).singleElement().satisfies(same -> {
+            assertThat(same.getStatus().phase()).isEqualTo(MigrationStatus.Phase.Waiting);
+            assertThat(same.getSpec().cutover().maxBlockSeconds()).isEqualTo(40);
+        });
+        world.assertIdle();
+    }
+
+    @Test
+    void copyOfAReleaseWithoutTheLimitGoesOnWithIt() {
+        declare(NEW);
+        beginCopy();
+        Migration copy = copies().getFirst();
+        copy.setSpec(MigrationSpecBuilder.builder(copy.getSpec())
+                .cutover(new Cutover(Cutover.Move.Proceed, null, null, 600))
+                .build());
+        String revision = Digest.shortOf(List.of(
+                "goods-2",
+                "goods-1",
+                Bodies.digest(Json.parse(copy.getSpec().newIndex().definition()).orElseThrow()),
+                Bodies.digest(FakeContent.json("{maxBytesPerSec: null, podTemplate: null}")),
+                false));
+        copy.getMetadata().setAnnotations(Map.of(Labels.REVISION, revision));
 
         world.settle();
 
-        assertThat(world.state()).contains("CannotCopy", "patch esmig copy-", "\"maxBlockSeconds\":1200");
+        assertThat(copies()).singleElement().satisfies(same -> {
+            assertThat(same.getStatus().phase()).isEqualTo(MigrationStatus.Phase.Copying);
+            assertThat(same.getSpec().cutover().maxBlockSeconds()).isEqualTo(20);
+        });
     }
 
     @Test

@@ -2,9 +2,12 @@ package dev.shardwright.api.content;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.shardwright.api.Reported;
+import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
@@ -23,6 +26,21 @@ public record CopyJobSpec(
         @PreserveUnknownFields
         @JsonPropertyDescription("Changes to the pod template of the Job, such as tolerations, resources and"
                 + " imagePullSecrets, merged as in an ElasticCluster. The name of the container is copy.")
-        Map<String, Object> podTemplate) {
-    public static final CopyJobSpec DEFAULT = new CopyJobSpec(null, null);
+        Map<String, Object> podTemplate,
+
+        @Reported
+        @Min(10)
+        @Max(Cutover.LONGEST_BLOCK)
+        @JsonPropertyDescription(
+                "The longest time in seconds for which a copy blocks writes to its old index. Default: 20."
+                        + " The application must repeat its writes for longer than this. A change does not begin a copy again.")
+        Integer maxBlockSeconds) {
+    public static final CopyJobSpec DEFAULT = new CopyJobSpec(null, null, null);
+
+    /** The manual tells applications to repeat a write for 25.5 seconds. */
+    private static final int BLOCK_SECONDS = 20;
+
+    public int blockSeconds() {
+        return maxBlockSeconds == null ? BLOCK_SECONDS : maxBlockSeconds;
+    }
 }

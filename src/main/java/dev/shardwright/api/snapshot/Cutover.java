@@ -46,13 +46,15 @@ public record Cutover(
 
         @Reported
         @Min(10)
-        @Max(604800)
+        @Max(Cutover.LONGEST_BLOCK)
         @JsonPropertyDescription(
                 "The longest time in seconds that writes to the source may be blocked before the switch."
                         + " Default 600. Writes are blocked only when the last round of copying took less time than this. If the"
                         + " switch is not made in time, the source accepts writes again, and the Migration waits until you change"
                         + " this value or set move to RollBack.")
         Integer maxBlockSeconds) {
+    public static final int LONGEST_BLOCK = 604_800;
+
     private static final int TEN_MINUTES = 600;
 
     public Cutover {

@@ -41,6 +41,10 @@ public record MigrationStatus(
         CatchUpStatus catchUp,
 
         @JsonPropertyDescription(
+                "The attempts to switch that would have blocked writes for too long, or have. Absent if there are none.")
+        FailedAttempts failedAttempts,
+
+        @JsonPropertyDescription(
                 "When the first change was made to a cluster (RFC 3339). Afterwards only cutover, definitions,"
                         + " ignoreIndexSettings, maxBytesPerSec and podTemplate can change.")
         String startedAt,
@@ -128,6 +132,17 @@ public record MigrationStatus(
             remarks = Copies.of(remarks);
         }
     }
+
+    /** The attempts to switch that did not fit into the limit of the write block. */
+    public record FailedAttempts(
+            @JsonPropertyDescription("How many there were with this limit.")
+            int count,
+
+            @JsonPropertyDescription("The limit that they had.")
+            int maxBlockSeconds,
+
+            @JsonPropertyDescription("When the last one ended (RFC 3339).")
+            String lastAt) {}
 
     /** The result of the last comparison of the definitions of both clusters. */
     public record Definitions(

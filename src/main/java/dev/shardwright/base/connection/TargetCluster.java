@@ -5,9 +5,11 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.http.CallDeadline;
 import dev.shardwright.base.elasticsearch.index.IndexApi;
 import dev.shardwright.base.kubernetes.DecisionLog;
 import dev.shardwright.base.workflow.WaitingException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,11 +19,19 @@ public final class TargetCluster {
     private final TargetClusters clusters;
     private final Supplier<LinkState> lookup;
     private final Runnable check;
+    private final Supplier<Optional<Duration>> limit;
 
-    TargetCluster(TargetClusters clusters, Supplier<LinkState> lookup, Runnable check) {
+    TargetCluster(
+            TargetClusters clusters, Supplier<LinkState> lookup, Runnable check, Supplier<Optional<Duration>> limit) {
         this.clusters = clusters;
         this.lookup = lookup;
         this.check = check;
+        this.limit = limit;
+    }
+
+    /** The same cluster, whose calls time out after the time that this gives before each of them, if it gives one. */
+    public TargetCluster limitedBy(Supplier<Optional<Duration>> time) {
+        return new TargetCluster(clusters, lookup, check, time);
     }
 
     /** The answer to a request. If there is none, the workflow must wait. */
@@ -32,7 +42,8 @@ public final class TargetCluster {
     /** The cluster may have been deleted, or may have another address, since the request started to wait. */
     private <T> T answer(Function<DataApi, Reply<T>> request) {
         ClusterEndpoint endpoint = endpoint();
-        return answered(request.apply(clusters.connection(endpoint)), () -> endpoint);
+        Supplier<Reply<T>> call = () -> request.apply(clusters.connection(endpoint));
+        return answered(limit.get().map(time -> CallDeadline.within(time, call)).orElseGet(call), () -> endpoint);
     }
 
     /** The answer in a reply that the caller has already. If there is none, the workflow must wait. */

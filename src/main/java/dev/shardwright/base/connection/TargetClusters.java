@@ -3,6 +3,7 @@ package dev.shardwright.base.connection;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.workflow.StoppedException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ public final class TargetClusters {
      * @param check throws an exception when the workflow must end
      */
     public TargetCluster at(Supplier<LinkState> lookup, Runnable check) {
-        return new TargetCluster(this, lookup, check);
+        return new TargetCluster(this, lookup, check, Optional::empty);
     }
 
     /** A cluster whose address and credentials the caller has, for some requests. */

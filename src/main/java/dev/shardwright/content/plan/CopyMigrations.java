@@ -93,6 +93,22 @@ public record CopyMigrations(ClusterContent content, Declared declared, OwnerRul
                 .toList();
     }
 
+    /** The Migrations that go on with another limit for their write block, each with its new cutover. */
+    public List<Map.Entry<Migration, Cutover>> relimited() {
+        return wanted().stream()
+                .filter(wanted -> !wanted.getSpec().onlyChecks())
+                .flatMap(wanted -> indices.copies().stream()
+                        .filter(copy -> Labels.annotation(copy, Labels.REVISION)
+                                        .equals(Labels.annotation(wanted, Labels.REVISION))
+                                && !copy.isMarkedForDeletion()
+                                && !hasSwitched(copy)
+                                && !copy.getSpec()
+                                        .cutover()
+                                        .equals(wanted.getSpec().cutover()))
+                        .map(copy -> Map.entry(copy, wanted.getSpec().cutover())))
+                .toList();
+    }
+
     public static boolean hasSwitched(Migration copy) {
         Phase phase = copy.getStatus() == null ? null : copy.getStatus().phase();
         return phase == Phase.StartingPolicies || phase == Phase.Switched;
@@ -132,7 +148,7 @@ public record CopyMigrations(ClusterContent content, Declared declared, OwnerRul
                                 index,
                                 source,
                                 Bodies.digest(definition),
-                                Bodies.digest(Bodies.of(job)),
+                                Bodies.digest(((ObjectNode) Bodies.of(job)).without("maxBlockSeconds")),
                                 spec.dryRun())))
                 .build());
         migration.setSpec(MigrationSpecBuilder.builder()
@@ -143,7 +159,7 @@ public record CopyMigrations(ClusterContent content, Declared declared, OwnerRul
                 .indices(List.of(source))
                 .newIndex(new NewIndex(nameOf(content), index, definition.toString()))
                 .indexSettings(DURING_COPY)
-                .cutover(new Cutover(Cutover.Move.Proceed, null, null, null))
+                .cutover(new Cutover(Cutover.Move.Proceed, null, null, job.blockSeconds()))
                 .maxBytesPerSec(job.maxBytesPerSec())
                 .podTemplate(job.podTemplate())
                 .build());

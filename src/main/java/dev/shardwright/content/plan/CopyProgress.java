@@ -3,6 +3,8 @@ package dev.shardwright.content.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.content.ContentReason;
+import dev.shardwright.api.snapshot.CatchUpStatus;
+import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
@@ -63,14 +65,7 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
                     .withEdit(NewIndexEdit.of(id.name(), source, body, Optional.ofNullable(old)));
         }
         if (MigrationReason.BlockTooLong.isOf(result)) {
-            int seconds = copy.getSpec().cutover().maxBlockSeconds();
-            return cannotCopy(Message.of(
-                    "The last changes were not copied within " + seconds + " s, so writes are not blocked now",
-                    Remedies.patch(
-                            copy,
-                            "To try again, with writes blocked for up to " + 2 * seconds + " s",
-                            "esmig",
-                            "{\"cutover\":{\"maxBlockSeconds\":" + 2 * seconds + "}}")));
+            return cannotCopy(longerBlock(copy));
         }
         if (isStalled) {
             return cannotCopy(
@@ -80,6 +75,29 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
             return copying("waiting until the nodes have loaded the roles that the operator needs for it");
         }
         return copy.getSpec().onlyChecks() ? copying("the dry run has found no obstacle") : copying(Message.of(result));
+    }
+
+    /** The advice for a limit that is twice as long, and twice that of the last round. */
+    private static Message longerBlock(Migration copy) {
+        int limit = copy.getSpec().cutover().maxBlockSeconds();
+        long round = Optional.ofNullable(copy.getStatus().catchUp())
+                .map(CatchUpStatus::expectedBlockSeconds)
+                .orElse(0L);
+        long longer = Math.min(Cutover.LONGEST_BLOCK, 2 * Math.max(limit, round));
+        return Message.of(
+                "The last changes and the switch need more than a write block of " + limit
+                        + " s, so writes are not blocked now. Reduce"
+                        + " the writes, or raise spec.copyJob.maxBlockSeconds: the copy goes on when you change that field",
+                Remedies.kubectl(
+                        copy,
+                        "To try again, and refuse the writes of the application for up to " + longer + " s",
+                        "patch",
+                        "escontent",
+                        copy.getSpec().newIndex().content(),
+                        "--type",
+                        "merge",
+                        "-p",
+                        "{\"spec\":{\"copyJob\":{\"maxBlockSeconds\":" + longer + "}}}"));
     }
 
     private ObjectFinding copying(String step) {

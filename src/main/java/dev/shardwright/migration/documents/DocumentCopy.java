@@ -337,6 +337,16 @@ public final class DocumentCopy {
         return control.progress(order, workers.job().pods());
     }
 
+    /** The documents that the source has in the indices of the last order; empty if it does not say. */
+    public Optional<Long> countOrdered() {
+        return control.order()
+                .map(order -> order.indices().stream()
+                        .map(CopyOrder.IndexCopy::source)
+                        .toList())
+                .filter(indices -> !indices.isEmpty())
+                .flatMap(indices -> source.attempt(api -> api.layoutApi().count(indices, false)));
+    }
+
     /** Why a pod does not run; empty if all do. */
     public Optional<Message> trouble(Instant now) {
         return workers.trouble(now);

@@ -1,7 +1,6 @@
 package dev.shardwright.migration.plan;
 
 import dev.shardwright.api.Reason;
-import dev.shardwright.api.snapshot.BackupReason;
 import dev.shardwright.api.snapshot.CatchUpStatus;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,11 +53,13 @@ public final class MigrationStatusFactory {
     private final Migration migration;
     private final MigrationStatus before;
     private final Instant now;
+    private final ProgressText words;
 
     public MigrationStatusFactory(Migration migration, Instant now) {
         this.migration = migration;
         this.before = migration.getStatus();
         this.now = now;
+        this.words = new ProgressText(migration);
     }
 
     /** The Migration waits in its current phase. An earlier failure stays in the condition. */
@@ -126,13 +128,29 @@ public final class MigrationStatusFactory {
         return at(next().catchUp(progress), Phase.Blocking);
     }
 
-    /** Writes would be blocked for too long, so the user must decide. */
+    /** Writes would be blocked for too long. */
     public MigrationStatus tooSlow(CatchUpStatus progress) {
-        return at(
-                next().catchUp(exceeding(progress)),
-                Phase.Waiting,
-                MigrationReason.BlockTooLong,
-                blockTooLong(progress));
+        return failedAttempt(progress, Phase.Waiting, blockTooLong(progress));
+    }
+
+    /** Records an attempt that does not fit into the limit. After the last one, the user must decide. */
+    private MigrationStatus failedAttempt(CatchUpStatus progress, Phase phase, String ifLast) {
+        MigrationStatus.FailedAttempts failed = limit().afterFailure(now);
+        MigrationStatusBuilder next = next().failedAttempts(failed);
+        return failed.count() < limit().attempts()
+                ? at(next.catchUp(progress), phase, MigrationReason.CatchUpCopying, betweenAttempts(failed))
+                : at(next.catchUp(exceeding(progress)), phase, MigrationReason.BlockTooLong, ifLast);
+    }
+
+    public String betweenAttempts() {
+        return betweenAttempts(before.failedAttempts());
+    }
+
+    private String betweenAttempts(MigrationStatus.FailedAttempts failed) {
+        return "the last changes and the switch need more than a write block of " + limit().seconds() + " s, so "
+                + words.source() + " stays in use. Attempt " + (failed.count() + 1) + " of " + limit().attempts()
+                + " begins a minute after "
+                + failed.lastAt();
     }
 
     /** What the user can do when writes would be blocked, or were blocked, for longer than allowed. */
@@ -144,7 +162,8 @@ public final class MigrationStatusFactory {
         String copying = progress.expectedBlockSeconds() == null
                 ? ""
                 : " Copying the last changes took " + progress.expectedBlockSeconds() + " s.";
-        return "writes to the source must be blocked for longer than spec.cutover.maxBlockSeconds allows (" + limit()
+        return "writes to the source must be blocked for longer than " + limit().field() + " allows ("
+                + limit().seconds()
                 + " s)." + copying + " The source accepts writes now. Reduce the writes to it, or raise this value: the"
                 + " Migration continues when you change it";
     }
@@ -183,11 +202,11 @@ public final class MigrationStatusFactory {
 
     /** Writes to the source are being allowed again, because they were blocked for the longest allowed time. */
     public MigrationStatus outOfTime() {
-        return at(
-                next().catchUp(exceeding(Optional.ofNullable(before.catchUp()).orElse(CatchUp.NONE))),
+        return failedAttempt(
+                Optional.ofNullable(before.catchUp()).orElse(CatchUp.NONE),
                 Phase.Reopening,
-                MigrationReason.BlockTooLong,
-                "the application was not switched within " + limit() + " s: allowing writes to the source again");
+                "the application was not switched within " + limit().seconds() + " s: allowing writes to "
+                        + words.source() + " again");
     }
 
     /** The source accepts writes again. */
@@ -209,14 +228,14 @@ public final class MigrationStatusFactory {
         return at(next().switchedAt(text()).documents(documents).pendingPolicies(policies), Phase.Switching);
     }
 
-    /** The last check was successful. The status has its time, so that it is always written. */
+    /** The last check was successful, and the switch begins. The status has its time, so that it is always written. */
     public MigrationStatus checked() {
         return at(
-                next(),
+                next().switchedAt(Objects.requireNonNullElse(before.switchedAt(), text())),
                 Phase.Switching,
                 MigrationReason.Switching,
-                message(MigrationReason.Switching) + ": at " + text()
-                        + ", nothing had been written to the source since the last copy");
+                words.of(MigrationReason.Switching) + ": at " + text() + ", nothing had been written to "
+                        + words.source() + " since the last copy");
     }
 
     public MigrationStatus switched(Message remark) {
@@ -329,9 +348,9 @@ public final class MigrationStatusFactory {
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase) {
         CatchUpStatus rounds = next.build().catchUp();
         Long seconds = rounds != null && FOLLOWED_BY_BLOCK.contains(phase) ? rounds.expectedBlockSeconds() : null;
-        String expected = seconds == null ? "" : ". Writes are expected to be blocked for " + seconds + " s";
+        String expected = seconds == null ? "" : words.expectedBlock(seconds);
         MigrationReason reason = reason(phase);
-        return at(next, phase, reason, message(reason) + expected);
+        return at(next, phase, reason, words.of(reason) + expected);
     }
 
     /** The reason of the condition for a phase. The phases without one end with another result. */
@@ -356,10 +375,6 @@ public final class MigrationStatusFactory {
         };
     }
 
-    private static String message(MigrationReason reason) {
-        return reason.text(BackupReason.Of.Migration).orElseThrow().meaning();
-    }
-
     private MigrationStatus at(MigrationStatusBuilder next, Phase phase, Reason reason, String message) {
         return succeeded(next.phase(phase), UNKNOWN, reason, message);
     }
@@ -375,11 +390,15 @@ public final class MigrationStatusFactory {
 
     private CatchUpStatus exceeding(CatchUpStatus progress) {
         return new CatchUpStatus(
-                progress.round(), progress.startedAt(), progress.bytes(), progress.expectedBlockSeconds(), limit());
+                progress.round(),
+                progress.startedAt(),
+                progress.bytes(),
+                progress.expectedBlockSeconds(),
+                limit().seconds());
     }
 
-    private int limit() {
-        return migration.getSpec().cutover().maxBlockSeconds();
+    private BlockLimit limit() {
+        return BlockLimit.of(migration);
     }
 
     /** The number of compared documents; null if they were not compared. */
@@ -446,6 +465,12 @@ public final class MigrationStatusFactory {
                             migration, "To delete it now, and get an event that says how to open them"));
         }
         return Optional.of(condition(SOURCE_WRITABLE, status, stalledReason, why));
+    }
+
+    public static boolean isBlockConfirmed(Migration migration) {
+        return Conditions.find(migration, SOURCE_WRITABLE)
+                .filter(c -> c.getStatus().equals("False"))
+                .isPresent();
     }
 
     /**

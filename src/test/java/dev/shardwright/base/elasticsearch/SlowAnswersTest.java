@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.base.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.base.elasticsearch.http.CallDeadline;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.io.IOException;
@@ -53,6 +54,25 @@ class SlowAnswersTest {
         try (TestServer server = busy(Integer.MAX_VALUE);
                 HttpElasticsearch api = client(server, USUAL.multipliedBy(2))) {
             assertTimedOut(api.health());
+        }
+    }
+
+    @Test
+    void deadlineOfACallEndsItsPatienceAndNoOtherNodeGetsTheRequest() throws IOException {
+        try (TestServer server = busy(Integer.MAX_VALUE);
+                HttpElasticsearch api = new HttpElasticsearch(
+                        new Target(
+                                List.of(server.endpoint("a.test"), server.endpoint("b.test")),
+                                false,
+                                "op",
+                                "pw",
+                                List.of(),
+                                Optional.empty()),
+                        new Limits(ENDLESS, ENDLESS, ENDLESS))) {
+            assertTimedOut(CallDeadline.within(USUAL, api::health));
+
+            assertThat(server.sent()).hasSizeLessThan(2);
+            assertThat(CallDeadline.limit(ENDLESS)).isEqualTo(ENDLESS);
         }
     }
 

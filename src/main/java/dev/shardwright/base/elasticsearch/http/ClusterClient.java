@@ -172,7 +172,7 @@ public final class ClusterClient {
             continueWith(endpoints.get((index + 1) % endpoints.size()));
             boolean again = attempt < attempts
                     && wasNotSent(failure.problem())
-                    && left(end).compareTo(MIN_TIME_FOR_RETRY) > 0
+                    && CallDeadline.limit(left(end)).compareTo(MIN_TIME_FOR_RETRY) > 0
                     && !Thread.currentThread().isInterrupted();
             if (!again) {
                 return reply;

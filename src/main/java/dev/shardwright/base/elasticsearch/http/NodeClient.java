@@ -116,9 +116,10 @@ record NodeClient(
         long wait = time.toNanos();
         while (true) {
             try {
-                return task.get(wait, TimeUnit.NANOSECONDS);
+                return task.get(CallDeadline.limit(Duration.ofNanos(wait)).toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                if ((end - System.nanoTime() <= 0 || !isAnswering()) && !task.isDone()) {
+                Duration left = CallDeadline.limit(Duration.ofNanos(end - System.nanoTime()));
+                if ((!left.isPositive() || !isAnswering()) && !task.isDone()) {
                     throw e;
                 }
                 wait = Math.min(time.toNanos(), end - System.nanoTime());

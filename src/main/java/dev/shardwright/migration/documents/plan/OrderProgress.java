@@ -44,13 +44,16 @@ public record OrderProgress(int pods, List<CopyReport> reports) {
         return reports.stream().flatMap(report -> report.requests().stream()).toList();
     }
 
-    public String text() {
+    /** @param total the documents of the source now. Those that were written or deleted meanwhile make it less exact */
+    public String text(Optional<Long> total) {
         if (reports.isEmpty()) {
             return "the pods are starting";
         }
         long deleted = sum(CopyReport::deleted);
-        return Plural.of(sum(CopyReport::copied), "document") + " copied, "
-                + (deleted == 0 ? "" : deleted + " deleted, ") + sum(CopyReport::compared) + " compared";
+        long copied = sum(CopyReport::copied);
+        return total.map(all -> copied + " of " + Plural.of(Math.max(all, copied), "document"))
+                        .orElse(Plural.of(copied, "document"))
+                + " copied, " + (deleted == 0 ? "" : deleted + " deleted, ") + sum(CopyReport::compared) + " compared";
     }
 
     private long sum(ToLongFunction<CopyReport> count) {
