@@ -120,6 +120,7 @@ record ClusterCredentials(
         }
         if (references.hasContents(cluster)) {
             roles.add(OperatorRole.CONTENT);
+            roles.add(OperatorRole.MIGRATIONS);
         }
         return roles;
     }

@@ -47,14 +47,18 @@ final class DocumentSteps implements CopyMethod {
     /** While the Migration waits for the user, it looks this often for an index that must be copied again. */
     private static final Duration WATCH = Duration.ofMinutes(1);
 
+    private static final Duration FIRST_POLL = Duration.ofMillis(50);
     private static final Duration SLOW_POLL = Duration.ofSeconds(1);
+
+    /** How long one attempt waits while the logins are not ready. The next one creates the Job, if it can start then. */
+    private static final Duration WITHOUT_LOGINS = Duration.ofMillis(400);
     /**
      * How long one attempt waits for the pods or for replicas. After this time, the status gets the progress, and the
      * workflow reads its resource again.
      */
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
 
-    /** How long the copy waits for a replica to start. A Restore waits just as long. */
+    /** How long the copy waits for a new replica to start. A Restore waits just as long. */
     private static final Duration REPLICAS_START = Duration.ofSeconds(3);
 
     private final MigrationContext context;
@@ -156,7 +160,7 @@ final class DocumentSteps implements CopyMethod {
             return;
         }
         DocumentCopy copy = context.documents();
-        long unassigned = awaitReplicas(copy.handOver());
+        long unassigned = awaitReplicas(copy.handOver(), copy.addsReplicas() ? REPLICAS_START : Duration.ZERO);
         SourceIndices source = context.source();
         long documents = copy.countOnTarget(source.indices());
         String result =
@@ -189,7 +193,7 @@ final class DocumentSteps implements CopyMethod {
      * Gives the copies their replicas, and waits for them. A replica does not show whether a node will take it, so the
      * wait ends when none has been copied for a moment. Returns how many have no node.
      */
-    private long awaitReplicas(HandOver handOver) {
+    private long awaitReplicas(HandOver handOver, Duration toStart) {
         List<String> indices = handOver.settle();
         Instant start = context.now();
         Instant moved = start;
@@ -201,7 +205,7 @@ final class DocumentSteps implements CopyMethod {
                     throw new WaitingException(
                             running(), "copying replicas: " + (left.copying() + left.unassigned()) + " left");
                 }
-            } else if (left.unassigned() == 0 || context.now().isAfter(moved.plus(REPLICAS_START))) {
+            } else if (left.unassigned() == 0 || !context.now().isBefore(moved.plus(toStart))) {
                 return left.unassigned();
             }
             context.run().sleep(POLL);
@@ -399,24 +403,26 @@ final class DocumentSteps implements CopyMethod {
         if (progress.isDone()) {
             return true;
         }
-        if (!copy.keepRunning()) {
-            context.run().sleep(SLOW_POLL);
-            throw new WaitingException(running(), "waiting until the nodes accept the temporary login of the Job");
-        }
-        Instant end = context.now().plus(ATTEMPT);
+        boolean hasLogins = copy.keepRunning();
+        Instant start = context.now();
+        Instant end = start.plus(hasLogins ? ATTEMPT : WITHOUT_LOGINS);
         while (!progress.isDone()) {
             if (!copy.answer(progress.requests())) {
                 nextRound(CatchUp.currentRound(context.migration()) + 1);
                 return false;
             }
-            if (progress.problem().isPresent() || !context.now().isBefore(end)) {
+            if ((hasLogins && progress.problem().isPresent()) || !context.now().isBefore(end)) {
                 break;
             }
-            context.run().sleep(task == Task.Compare ? SLOW_POLL : POLL);
+            context.run().sleep(pollAfter(Duration.between(start, context.now()), task));
             progress = copy.progress(order);
         }
         if (progress.isDone()) {
             return true;
+        }
+        // The pods can be at work before the status of their logins shows that they may.
+        if (!hasLogins && (progress.reports().isEmpty() || progress.problem().isPresent())) {
+            throw new WaitingException(running(), "waiting until the nodes accept the temporary login of the Job");
         }
         if (progress.problem().isPresent()) {
             answer(progress.problem().get(), task);
@@ -427,6 +433,12 @@ final class DocumentSteps implements CopyMethod {
                 ? new WaitingException(MigrationReason.JobNotRunning, trouble.get())
                 : new WaitingException(
                         running(), progress.text(task == Task.Compare ? copy.countOrdered() : Optional.empty()));
+    }
+
+    /** Many orders are done at once, so the pauses begin short. Each is a fifth of the time so far, within limits. */
+    private static Duration pollAfter(Duration waited, Task task) {
+        Duration longest = task == Task.Compare ? SLOW_POLL : POLL;
+        return Duration.ofMillis(Math.clamp(waited.toMillis() / 5, FIRST_POLL.toMillis(), longest.toMillis()));
     }
 
     /** Begins another round if that can help. Otherwise the workflow waits, or ends the block. */

@@ -110,10 +110,17 @@ final class UserSecretUpdater {
             }
             return Optional.empty();
         }
-        work = whyNotLoaded(account.next().get());
+        work = isFirstOfJob() ? Optional.empty() : whyNotLoaded(account.next().get());
         return work.isPresent()
                 ? Optional.empty()
                 : Optional.of(Issued.of(account.next().get(), AccountRule.issue(user, account, List.of(), now)));
+    }
+
+    /** The Job of a Migration repeats a refused request, so its pod can start while the nodes load the login. */
+    private boolean isFirstOfJob() {
+        return account.issue().isEmpty()
+                && user.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> Ownership.isKind(owner, user.getGroup(), "Migration"));
     }
 
     private Optional<Issued> nextKey(Optional<Issued> current) {

@@ -116,6 +116,39 @@ class CopyWorkersTest {
         assertThat(world.run(60).result()).startsWith(result);
     }
 
+    @Test
+    void podStartsWhileTheNodesLoadItsLoginAndCopiesAsSoonAsTheyAcceptIt() {
+        DocumentWorld world = withLoginThatIsNotReady("secretName: move-writer");
+        world.trouble = order -> Optional.of(CopyReport.State.Waiting);
+
+        assertThat(world.run(30).result()).startsWith("Unknown Copying waiting until the nodes accept");
+        assertThat(world.kubernetes.all(Job.class)).hasSize(1);
+
+        world.trouble = order -> Optional.empty();
+        assertThat(world.run(10).result()).startsWith("True Verified");
+    }
+
+    @Test
+    void podIsNotCreatedBeforeTheSecretThatItMounts() {
+        DocumentWorld world = withLoginThatIsNotReady("");
+
+        assertThat(world.run(30).result()).startsWith("Unknown Copying waiting until the nodes accept");
+        assertThat(world.kubernetes.all(Job.class)).isEmpty();
+    }
+
+    private static DocumentWorld withLoginThatIsNotReady(String status) {
+        DocumentWorld world = new DocumentWorld(1);
+        world.kubernetes.afterWrite = world.kubernetes.afterWrite.andThen(object -> {
+            if (object instanceof ElasticUser user) {
+                user.setStatus(Serialization.unmarshal(
+                        "conditions: [{type: Ready, status: 'False', reason: WaitingForNodes, observedGeneration: 1}]\n"
+                                + status,
+                        ElasticUserStatus.class));
+            }
+        });
+        return world;
+    }
+
     /** A Migration whose first copy does not end. */
     private static DocumentWorld copying(String... spec) {
         DocumentWorld world = new DocumentWorld(1, spec);

@@ -360,7 +360,7 @@ final class SiteKubernetes extends FakeWorkflowKubernetes {
             further.addAll(List.of(OperatorRole.SNAPSHOTS, OperatorRole.MIGRATIONS));
         }
         if (!stored(ClusterContent.class).isEmpty()) {
-            further.add(OperatorRole.CONTENT);
+            further.addAll(List.of(OperatorRole.CONTENT, OperatorRole.MIGRATIONS));
         }
         return server.forOperator(further);
     }

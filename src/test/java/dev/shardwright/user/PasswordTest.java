@@ -13,6 +13,7 @@ import dev.shardwright.base.kubernetes.secrets.Passwords;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.users.ApplicationTrust;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
@@ -50,6 +51,33 @@ class PasswordTest {
                 .containsEntry("username", "shardwright-user-data_shop_1")
                 .containsEntry("ca.crt", UserWorld.pem("first"));
         assertThat(world.privileges(world.login(SHOP))).containsExactly("write");
+    }
+
+    @Test
+    void theFirstSecretOfAMigrationsJobAppearsAtOnceAndIsReadyLater() {
+        world.apply(SHOP, WRITER);
+        world.objects
+                .users
+                .get(SHOP)
+                .getMetadata()
+                .setOwnerReferences(List.of(new OwnerReferenceBuilder()
+                        .withApiVersion("shardwright.dev/v1alpha1")
+                        .withKind("Migration")
+                        .withName("move")
+                        .build()));
+
+        world.pass(Duration.ofSeconds(1));
+        Authentication first = world.login(SHOP);
+        assertThat(world.objects.users.get(SHOP).getStatus().secretName()).isNotNull();
+        assertThat(world.state(SHOP, "Ready")).isEqualTo("False WaitingForNodes");
+
+        world.pass(Duration.ofSeconds(90));
+        assertThat(world.state(SHOP, "Ready")).isEqualTo("True Available");
+        assertThat(world.acceptingNodes(first)).isEqualTo(3);
+
+        world.apply(SHOP, WRITER + ", rotationTrigger: a");
+        world.pass(Duration.ofSeconds(10));
+        assertThat(world.login(SHOP)).isEqualTo(first);
     }
 
     @Test

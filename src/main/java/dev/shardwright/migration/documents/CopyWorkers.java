@@ -4,6 +4,8 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
+import dev.shardwright.api.user.ElasticUser;
+import dev.shardwright.api.user.ElasticUserStatus;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Names;
@@ -91,6 +93,11 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
      * finalizer of a ClusterContent has the same field manager, and would remove the spec.
      */
     void grant(List<String> ofSource, List<String> ofTarget) {
+        // The users come first and together, so that one change of the file realm has both.
+        CopyLogins.of(migration).stream()
+                .map(CopyLogins::user)
+                .filter(user -> findOwn(user).isEmpty())
+                .forEach(user -> allowed(() -> kubernetes.api().create(user)));
         for (CopyLogins logins : CopyLogins.of(migration)) {
             ClusterContent role = logins.role(logins.side() == CopyLogins.Side.Source ? ofSource : ofTarget);
             Optional<ClusterContent> stored = findOwn(role);
@@ -102,9 +109,6 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
                         .api()
                         .patchSpec(stored.get(), Map.of("roles", role.getSpec().roles())));
             }
-            if (findOwn(logins.user()).isEmpty()) {
-                allowed(() -> kubernetes.api().create(logins.user()));
-            }
         }
     }
 
@@ -112,6 +116,14 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
     boolean areLoginsReady() {
         return CopyLogins.of(migration).stream()
                 .allMatch(logins -> isReady(findOwn(logins.role(List.of()))) && isReady(findOwn(logins.user())));
+    }
+
+    /** Whether the Secrets of the logins exist. A pod without them would wait for longer and longer. */
+    boolean haveSecrets() {
+        return CopyLogins.of(migration).stream().allMatch(logins -> findOwn(logins.user())
+                .map(ElasticUser::getStatus)
+                .map(ElasticUserStatus::secretName)
+                .isPresent());
     }
 
     private static boolean isReady(Optional<? extends CustomResource<?, ? extends HasConditions>> found) {

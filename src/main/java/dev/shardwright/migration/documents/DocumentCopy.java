@@ -319,18 +319,18 @@ public final class DocumentCopy {
         control.write(new CopyOrder(number, CopyOrder.Task.Copy, null, List.of()));
     }
 
-    /** Creates what is missing of the logins and the Job. False while a login does not work yet. */
+    /** Creates what is missing of the logins and the Job. False while a login is not known to work. */
     public boolean keepRunning() {
         CopyLedger ledger = control.ledger();
         workers.grant(
                 ledger.copies().values().stream().map(CopyLedger.Entry::source).toList(),
                 Stream.concat(Stream.of(control.name()), ledger.copies().keySet().stream())
                         .toList());
-        if (!workers.areLoginsReady()) {
-            return false;
+        boolean areReady = workers.areLoginsReady();
+        if (areReady || workers.haveSecrets()) {
+            workers.start();
         }
-        workers.start();
-        return true;
+        return areReady;
     }
 
     public OrderProgress progress(int order) {
@@ -399,6 +399,11 @@ public final class DocumentCopy {
         Map<String, String> marks = new TreeMap<>();
         WriteStates.of(source, indices).forEach((index, state) -> marks.put(index, state.mark()));
         return marks;
+    }
+
+    /** Whether the copies get their replicas only after the first copy. */
+    public boolean addsReplicas() {
+        return wanted.meanwhile().has("index.number_of_replicas");
     }
 
     public HandOver handOver() {

@@ -27,11 +27,14 @@ public enum OperatorRole {
             cluster: [manage_api_key, grant_api_key, 'cluster:admin/xpack/security/role/get']
             """),
 
-    /** For Migrations that copy documents, together with SNAPSHOTS: write the orders for their Jobs. */
+    /**
+     * For Migrations that copy documents, together with SNAPSHOTS: write the orders for their Jobs, and read the reports. It
+     * also comes with CONTENT, so that copyFrom can begin while the nodes load SNAPSHOTS.
+     */
     MIGRATIONS("shardwright_migrations", """
             indices:
             - names: ['shardwright-migration-*']
-              privileges: [write]
+              privileges: [read, write]
             """),
 
     /**

@@ -5,6 +5,8 @@ import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -12,6 +14,14 @@ import java.util.function.Consumer;
 /** One pod of the Job. It watches the order, works on it in another thread, and writes its report. */
 public final class CopyPod implements Runnable {
     private static final Duration POLL = Duration.ofMillis(200);
+
+    /** After a new order or state, the next one often follows at once. So the next polls have shorter pauses. */
+    private static final Duration QUICK_POLL = Duration.ofMillis(40);
+
+    private static final int QUICK_POLLS = 20;
+
+    /** The longest pause while it cannot read its order. A pod starts before the nodes have loaded its login. */
+    private static final Duration BLIND_POLL = Duration.ofMillis(500);
 
     /** A report in which only the counts differ is written at each fifth poll. */
     private static final int POLLS_PER_REPORT = 5;
@@ -35,6 +45,7 @@ public final class CopyPod implements Runnable {
     private Tally tally;
     private CopyReport reported;
     private String logged;
+    private long quietPolls;
 
     CopyPod(
             PatientCluster.Client source,
@@ -53,7 +64,7 @@ public final class CopyPod implements Runnable {
         this.log = log;
         Pauses logging = time -> {
             logOnce(ofPolls.report().problem());
-            pauses.sleep(time);
+            pauses.sleep(Collections.min(List.of(time, BLIND_POLL)));
         };
         this.control = new ControlDocuments(new PatientCluster("target", target, ofPolls, logging), controlIndex);
     }
@@ -80,7 +91,7 @@ public final class CopyPod implements Runnable {
                 } catch (CopyProblem e) {
                     logOnce(e.getMessage());
                 }
-                pauses.pause(POLL);
+                pauses.pause(quietPolls++ < QUICK_POLLS ? QUICK_POLL : POLL);
             }
         } catch (CancellationException e) {
             Thread.interrupted();
@@ -102,6 +113,9 @@ public final class CopyPod implements Runnable {
                 || reported.order() != report.order()
                 || reported.state() != report.state()
                 || !reported.requests().equals(report.requests());
+        if (hasNews) {
+            quietPolls = 0;
+        }
         if (hasNews || (withCounts && !report.equals(reported))) {
             control.write(CopyReport.id(share.pod()), report);
             reported = report;
