@@ -34,7 +34,7 @@ public enum BenchSetting {
     NODE_MEMORY("bench.node-memory", 3072),
     /** Rolling restarts in the section restarts. */
     RESTARTS("bench.restarts", 10),
-    /** Documents in the sections documents and mapping. */
+    /** Documents in the sections documents and mapping. With 0, mapping measures only its small index. */
     DOCUMENTS("bench.documents", 1_000_000),
     /** Documents of 10 KiB in each of the ten indices of the section standby. */
     STANDBY_DOCUMENTS("bench.standby-documents", 20_000),

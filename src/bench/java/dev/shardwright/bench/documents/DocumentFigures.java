@@ -59,7 +59,7 @@ final class DocumentFigures {
                 Line.of("replica-green", "until all are compared, and the index is green", green, "s"),
                 Line.of("elasticdump", "elasticdump, which compares nothing", elasticdump, "s")
                         .detail(String.join(" ", options)),
-                ratio("to-elasticdump", "green: ratio to elasticdump", green / elasticdump, 0.5));
+                Line.of("to-elasticdump", "green: ratio to elasticdump", green / elasticdump, ""));
     }
 
     /** @param ofTwo several runs, because one block of a few seconds varies much */

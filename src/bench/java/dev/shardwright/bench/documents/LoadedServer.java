@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 
 /** The source or the target, with the simplest fast way to write and to read all documents. */
 record LoadedServer(ClusterClient client) {
+    static final int DIMENSIONS = 128;
+
     private static final int THREADS = 3;
     private static final int PAGE = 2500;
     private static final int DOCUMENT_BYTES = 1000;
@@ -47,6 +49,47 @@ record LoadedServer(ClusterClient client) {
     /** The defaults are one shard and one replica. */
     void createWithDefaults(String index) {
         send("PUT", "/" + index, INDEX.formatted("{}"));
+    }
+
+    /** Creates an index whose vectors have the defaults of the server, and fills it. */
+    void createWithVectors(String index, int count) {
+        create(index);
+        send(
+                "PUT",
+                "/" + index + "/_mapping",
+                "{\"properties\": {\"vector\": {\"type\": \"dense_vector\", \"dims\": " + DIMENSIONS + "}}}");
+        SplittableRandom random = new SplittableRandom(1);
+        StringBuilder lines = new StringBuilder();
+        for (int number = 1; number <= count; number++) {
+            lines.append("{\"index\":{\"_id\":\"")
+                    .append(id(number))
+                    .append("\"}}\n{\"vector\":")
+                    .append(random.doubles(DIMENSIONS)
+                            .mapToObj(value -> (float) value)
+                            .toList())
+                    .append("}\n");
+            if (number % PAGE == 0 || number == count) {
+                bulk(index, lines.toString());
+                lines.setLength(0);
+            }
+        }
+    }
+
+    boolean hasModule(String name) {
+        return json("GET", "/_nodes/plugins?filter_path=nodes.*.modules.name", "")
+                .findValuesAsText("name")
+                .contains(name);
+    }
+
+    void reindex(String from, String to) {
+        String body = "{\"source\": {\"index\": \"%s\", \"size\": %d}, \"dest\": {\"index\": \"%s\"}}"
+                .formatted(from, PAGE, to);
+        String task = json("POST", "/_reindex?wait_for_completion=false", body)
+                .required("task")
+                .asText();
+        FastWaiting.until(
+                "_reindex",
+                () -> json("GET", "/_tasks/" + task, "").required("completed").asBoolean());
     }
 
     boolean isGreenWithReplica(String index) {

@@ -2,8 +2,6 @@ package dev.shardwright.bench.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.api.content.ClusterContent;
-import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.bench.BenchSetting;
 import dev.shardwright.bench.FastWaiting;
 import dev.shardwright.bench.Goal;
@@ -12,38 +10,27 @@ import dev.shardwright.bench.Line;
 import dev.shardwright.bench.LiveCluster;
 import dev.shardwright.bench.Section;
 import dev.shardwright.bench.TenTimes;
-import dev.shardwright.e2e.harness.Repeatedly;
-import dev.shardwright.e2e.harness.Resources;
+import dev.shardwright.bench.documents.TimedChanges.Change;
+import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Changes the type of a field with copyFrom, on one node, while a client writes through the alias. */
+/** Measures changed mappings: the fixed cost with a small index, and the rate with large ones. */
 public final class MappingSection implements Section {
-    private static final Duration BETWEEN_WRITES = Duration.ofMillis(50);
+    private static final int SMALL = 1_000;
+    private static final int SMALL_RUNS = 3;
     private static final int WARM_UP = 10_000;
-
-    private static final String CONTENT = """
-            clusterRef: {name: single}
-            copyJob: {maxBytesPerSec: unlimited}
-            indices:
-              %1$s-2:
-                copyFrom: %1$s-1
-                settings: {number_of_replicas: 0}
-                mappings:
-                  properties: {time: {type: date}, customer: {type: keyword}, amount: {type: double}, text: {type: text}, payload: {type: binary}}
-                aliases: {%1$s: {}}
-            """;
+    /** The index with vectors has this fraction of the documents, because each takes much longer to index. */
+    private static final int PER_VECTOR = 50;
 
     private final int documents = BenchSetting.DOCUMENTS.number();
-
-    /** In seconds: from the edit until Ready, and for how long writes are refused. */
-    private record Change(double whole, double blocked) {}
+    /** An image of the operator from before its fixed cost was lowered, which the nodes have. */
+    private final Optional<String> earlierImage = Optional.ofNullable(System.getProperty("bench.earlier-image"));
 
     @Override
     public String name() {
@@ -59,68 +46,95 @@ public final class MappingSection implements Section {
     @Override
     public List<Line> measure() {
         try (Installation installation = Installation.fresh();
-                TestNamespace namespace = installation.namespace(name());
-                LiveCluster live = new LiveCluster(namespace, DocumentsSection.manifest())) {
-            Resources resources = new Resources(namespace);
-            LoadedServer server = new LoadedServer(live.clients().getFirst());
-            // The first change lets the server compile its code.
-            change("first", WARM_UP, server, resources);
-            Change tenth = change("tenth", documents / TenTimes.FACTOR, server, resources);
-            Change all = change("all", documents, server, resources);
-            double reading = FastWaiting.seconds(() -> server.read("all-2"));
-            server.create("alone");
-            double writing = FastWaiting.seconds(
-                    () -> server.write("alone", IntStream.range(0, documents).toArray(), 0));
-            return List.of(
-                    Line.of("blocked", "writes are blocked", all.blocked(), "s"),
-                    Line.of("blocked-tenth", "with a tenth of the documents", tenth.blocked(), "s"),
-                    Line.of("blocked-ratio", "ratio", all.blocked() / tenth.blocked(), "", Goal.atMost(1.5)),
-                    Line.of("whole", "from the edit until Ready, without a rate limit", all.whole(), "s"),
-                    Line.of("whole-tenth", "with a tenth of the documents", tenth.whole(), "s"),
-                    Line.of("reading", "reading alone", reading, "s"),
-                    Line.of("writing", "writing alone", writing, "s"),
-                    Line.of(
-                            "to-servers",
-                            "the whole change: ratio to the sum of both",
-                            all.whole() / (reading + writing),
-                            "",
-                            Goal.atMost(1.75)));
+                TestNamespace namespace = installation.namespace(name())) {
+            String image = installation.operator().image();
+            earlierImage.ifPresent(installation.operator()::use);
+            try (LiveCluster live = new LiveCluster(namespace, DocumentsSection.manifest())) {
+                TimedChanges changes = new TimedChanges(
+                        namespace, new LoadedServer(live.clients().getFirst()));
+                Optional<Change> earlier = earlierImage.map(before -> small("earlier", changes));
+                earlierImage.ifPresent(before -> installation.operator().use(image));
+                List<Line> lines = new ArrayList<>(fixedCost(small("small", changes), earlier));
+                try {
+                    if (documents > 0) {
+                        lines.addAll(large(changes));
+                        lines.addAll(vectors(changes));
+                    }
+                } catch (RuntimeException | AssertionError e) {
+                    throw new IncompleteException(lines, e);
+                }
+                return lines;
+            }
         }
     }
 
-    private static Change change(String alias, int count, LoadedServer server, Resources resources) {
-        server.create(alias + "-1");
-        server.write(alias + "-1", IntStream.range(0, count).toArray(), 0);
-        server.send("PUT", "/" + alias + "-1/_alias/" + alias, "");
-        server.awaitMerges(alias + "-1");
-        AtomicInteger written = new AtomicInteger();
-        List<Instant> refused = new CopyOnWriteArrayList<>();
-        Runnable write = () -> {
-            String lines = "{\"index\": {\"_id\": \"new-" + written.get() + "\"}}\n{\"amount\": 1}\n";
-            if (server.json("POST", "/" + alias + "/_bulk", lines)
-                    .required("errors")
-                    .asBoolean()) {
-                refused.add(Instant.now());
-            } else {
-                written.incrementAndGet();
-            }
-        };
-        double whole;
-        try (Repeatedly writer = Repeatedly.every("writer", BETWEEN_WRITES, write)) {
-            whole = FastWaiting.seconds(() -> {
-                resources.apply("ClusterContent", alias, CONTENT.formatted(alias));
-                resources.awaitByWatch(
-                        ClusterContent.class,
-                        alias,
-                        content -> Conditions.isTrue(content, "Ready"),
-                        Duration.ofMinutes(30));
-            });
-            assertThat(writer.times()).isPositive();
+    /** The median of some changes of a small index. One change before them lets both programs compile their code. */
+    private static Change small(String name, TimedChanges changes) {
+        changes.ofDocuments(name + "-first", WARM_UP);
+        return IntStream.range(0, SMALL_RUNS)
+                .mapToObj(run -> changes.ofDocuments(name + run, SMALL))
+                .sorted(Comparator.comparingDouble(Change::whole))
+                .toList()
+                .get(SMALL_RUNS / 2);
+    }
+
+    private static List<Line> fixedCost(Change small, Optional<Change> earlier) {
+        List<Line> lines = new ArrayList<>();
+        lines.add(Line.of("small", "1,000 documents: from the edit until Ready, median", small.whole(), "s")
+                .detail(small.steps()));
+        earlier.ifPresent(before -> {
+            lines.add(Line.of("small-earlier", "with the earlier operator", before.whole(), "s")
+                    .detail(before.steps()));
+            lines.add(Line.of("to-earlier", "ratio", small.whole() / before.whole(), "", Goal.atMost(1.0 / 3)));
+        });
+        return lines;
+    }
+
+    private List<Line> large(TimedChanges changes) {
+        LoadedServer server = changes.server();
+        Change tenth = changes.ofDocuments("tenth", documents / TenTimes.FACTOR);
+        Change all = changes.ofDocuments("all", documents);
+        double reading = FastWaiting.seconds(() -> server.read("all-2"));
+        server.create("alone");
+        double writing = FastWaiting.seconds(
+                () -> server.write("alone", IntStream.range(0, documents).toArray(), 0));
+        server.delete("alone");
+        List<Line> lines = new ArrayList<>(List.of(
+                Line.of("blocked", "writes are blocked", all.blocked(), "s"),
+                Line.of("blocked-tenth", "with a tenth of the documents", tenth.blocked(), "s"),
+                Line.of("blocked-ratio", "ratio", all.blocked() / tenth.blocked(), "", Goal.atMost(1.5)),
+                Line.of("whole", "from the edit until Ready, without a rate limit", all.whole(), "s")
+                        .detail(all.steps()),
+                Line.of("whole-tenth", "with a tenth of the documents", tenth.whole(), "s"),
+                Line.of("reading", "reading alone", reading, "s"),
+                Line.of("writing", "writing alone", writing, "s"),
+                Line.of(
+                        "to-servers",
+                        "the whole change: ratio to three reads and one write",
+                        all.whole() / (3 * reading + writing),
+                        "",
+                        Goal.atMost(1.25))));
+        if (server.hasModule("reindex")) {
+            server.create("reindexed");
+            double seconds = FastWaiting.seconds(() -> server.reindex("all-2", "reindexed"));
+            assertThat(server.count("reindexed")).isEqualTo(server.count("all-2"));
+            server.delete("reindexed");
+            lines.add(Line.of("reindex", "`_reindex`, which compares nothing and misses later writes", seconds, "s"));
+        } else {
+            Console.print("  _reindex is not measured: the server lacks the module reindex");
         }
-        assertThat(server.count(alias)).isEqualTo(count + written.get());
-        server.delete(alias + "-1");
-        server.awaitMerges(alias + "-2");
-        return new Change(
-                whole, FastWaiting.seconds(refused.getFirst(), refused.getLast().plus(BETWEEN_WRITES)));
+        return lines;
+    }
+
+    private List<Line> vectors(TimedChanges changes) {
+        int count = documents / PER_VECTOR;
+        double writing = FastWaiting.seconds(() -> changes.server().createWithVectors("vectors-1", count));
+        Change change = changes.of("vectors");
+        String what = String.format(
+                Locale.ROOT, "%,d vectors of %d dimensions: from the edit until Ready", count, LoadedServer.DIMENSIONS);
+        return List.of(
+                Line.of("vectors", what, change.whole(), "s").detail(change.steps()),
+                Line.of("vectors-writing", "writing them alone", writing, "s"),
+                Line.of("vectors-blocked", "writes are blocked", change.blocked(), "s"));
     }
 }
