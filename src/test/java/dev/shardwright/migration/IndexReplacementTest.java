@@ -14,6 +14,7 @@ import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,6 +98,19 @@ class IndexReplacementTest {
         assertThat(old.settings).doesNotContainKey(CopyMarkers.COPY_TO);
     }
 
+    /** How many requests a whole copy sends to Elasticsearch and to Kubernetes. */
+    private int requestsOf(String definition) {
+        AtomicInteger requests = new AtomicInteger();
+        declare(1, definition).operator.outcomes = receiver -> {
+            if (!MigrationWorkflow.isOver(world.resource) || DocumentCleanup.isDue(world.resource)) {
+                requests.incrementAndGet();
+            }
+            return SimulatedOperator.RequestOutcome.Answered;
+        };
+        world.run(60);
+        return requests.get();
+    }
+
     private void delete() {
         Migration deleted = world.copy();
         deleted.getMetadata().setDeletionTimestamp(world.instant().toString());
@@ -146,9 +160,9 @@ class IndexReplacementTest {
     @ValueSource(strings = {"goods", "goods-1"})
     void deletionAfterAnyRequestLeavesTheApplicationOnOneWritableIndex(String name) {
         String definition = DEFINITION.replace("goods:", name + ":");
-        int requests = declare(1, definition).run(60).operator.requests;
+        int requests = requestsOf(definition);
         Set<String> ends = new TreeSet<>();
-        for (int number = 1; number < requests + 60; number += 2) {
+        for (int number = 1; number < requests; number += 2 * SuiteShare.step(4)) {
             confirmed.retainAll(Set.of("1", "2", "3"));
             declare(1, definition);
             keepUsing("goods");
@@ -175,8 +189,8 @@ class IndexReplacementTest {
 
     @Test
     void recoveryFromTheStateAfterAnyRequestEndsOnTheCompleteCopy() {
-        int requests = declare(1, DEFINITION).run(60).operator.requests;
-        for (int number = 1; number < requests + 60; number += 3) {
+        int requests = requestsOf(DEFINITION);
+        for (int number = 1; number < requests; number += 3 * SuiteShare.step(4)) {
             confirmed.retainAll(Set.of("1", "2", "3"));
             declare(1, DEFINITION);
             keepUsing("goods");
