@@ -66,7 +66,7 @@ class PasswordTest {
                         .withName("move")
                         .build()));
 
-        world.pass(Duration.ofSeconds(1));
+        world.pass(Duration.ofSeconds(3));
         Authentication first = world.login(SHOP);
         assertThat(world.objects.users.get(SHOP).getStatus().secretName()).isNotNull();
         assertThat(world.state(SHOP, "Ready")).isEqualTo("False WaitingForNodes");
