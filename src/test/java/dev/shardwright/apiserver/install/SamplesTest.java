@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver.install;
 
+import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.ApiServer;
@@ -22,7 +23,7 @@ class SamplesTest {
             List.of(SAMPLES.resolve("ingress.yaml"), SAMPLES.resolve("http-route.yaml"));
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("samples")
+    @MethodSource("shareOfSamples")
     void isAcceptedWithoutWarningAndAppliedAgainChangesNothing(Path sample) throws IOException {
         ApiServer server = ApiServer.shared();
         boolean ownNamespace = Files.readString(sample).contains("kind: Namespace");
@@ -74,6 +75,12 @@ class SamplesTest {
 
     static Stream<Path> samples() throws IOException {
         return files().filter(file -> !ROUTES.contains(file));
+    }
+
+    /** The tests of the preview check each sample against the CRDs, which needs no kubectl. */
+    static Stream<Path> shareOfSamples() throws IOException {
+        List<Path> all = samples().toList();
+        return all.stream().filter(sample -> SuiteShare.has(all.indexOf(sample), 4));
     }
 
     static Stream<Path> files() throws IOException {

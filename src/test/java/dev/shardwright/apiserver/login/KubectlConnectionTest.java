@@ -1,5 +1,7 @@
 package dev.shardwright.apiserver.login;
 
+import org.junit.jupiter.api.Tag;
+import dev.shardwright.times.SuiteShare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -84,6 +86,7 @@ class KubectlConnectionTest {
         assertThat(privateFolders()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aKilledCommandLeavesNoKubectl() throws IOException, InterruptedException {
         use("token: " + logins.token("ann"));
@@ -178,6 +181,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {"takeover", "status"})
     void theQuestionOfALoginIsShownAndGetsItsAnswer(String command) throws IOException {
@@ -321,6 +325,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void inAPodWithoutACurrentContextItIsTheServiceAccount(boolean hasKubeconfig) throws IOException {

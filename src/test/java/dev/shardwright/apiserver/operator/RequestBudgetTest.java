@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver.operator;
 
+import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.AuditLog.Call;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 @DisplayName("requests to the Kubernetes API")
 class RequestBudgetTest extends OperatorTest {
-    private static final int CLUSTERS = 10;
+    private static final int CLUSTERS = SuiteShare.ALL ? 10 : 3;
 
     /** 17 objects, one event, and two status updates. */
     private static final int WRITES_PER_CLUSTER = 20;

@@ -1,5 +1,6 @@
 package dev.shardwright.cli.preview;
 
+import dev.shardwright.times.SuiteShare;
 import static dev.shardwright.cli.preview.PreviewFiles.CLUSTER;
 import static dev.shardwright.cli.preview.PreviewFiles.cluster;
 import static dev.shardwright.cli.preview.PreviewFiles.secret;
@@ -320,6 +321,7 @@ class RepositoryLayoutsTest {
         assertThat(preview(exitCode)).contains(name);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"ConfigMap, 3, true", "ConfigMap, 1, false", "Secret, 3, false", "Dashboard, 3, false"})
     void otherProductsDoNotUseUpTheLimit(String kind, int folders, boolean isBuilt) throws IOException {

@@ -1,5 +1,6 @@
 package dev.shardwright.cli.takeover;
 
+import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -69,7 +70,7 @@ class TakeoverSimulationTest {
     @MethodSource("ways")
     @DisplayName("it goes back from each write until all nodes have moved, killed after each write on the way")
     void goesBackFromEachWrite(Fixture fixture, boolean fullStop) {
-        for (int count = 1; ; count++) {
+        for (int count = 1; ; count += SuiteShare.step(3)) {
             World world = new World(fixture, fullStop, count);
             Map<String, JsonNode> before = oldObjects(world);
             assertThat(world.runKilledAfter(count, false)).as(world::output).isEmpty();
@@ -87,7 +88,7 @@ class TakeoverSimulationTest {
     @MethodSource("ways")
     @DisplayName("it turns several times at random points")
     void turns(Fixture fixture, boolean fullStop) {
-        for (int seed = 0; seed < 8; seed++) {
+        for (int seed = 0; seed < 8; seed += SuiteShare.step(4)) {
             World world = new World(fixture, fullStop, seed);
             Random random = new Random(seed);
             world.runKilledAfter(10 + random.nextInt(15), false);
