@@ -42,6 +42,17 @@ class PollPolicyTest {
     }
 
     @Test
+    void registrationsAreReadAgainWhenAClusterIsNoLongerReadOnly() {
+        PollPolicy policy = new PollPolicy();
+        Scene readOnly = Scene.running("master 3 master", "data 3 data").away("es-data-1");
+        readOnly.answers(a -> a.readOnly("cluster.blocks.read_only"));
+        assertThat(policy.of(readOnly.plan())).isEqualTo(PollMode.ACTIVE);
+
+        Scene writable = Scene.running("master 3 master", "data 3 data").away("es-data-1");
+        assertThat(policy.of(writable.answers(a -> a.detailsAge(null)).plan())).isEqualTo(PollMode.RESTARTING);
+    }
+
+    @Test
     void sizesAreReadOnlyIfShardsMayHaveToMove() {
         Scene restart = Scene.running("master 3 master", "data 3 data").changed();
         assertThat(new PollPolicy().of(restart.plan())).isEqualTo(PollMode.RESTARTING);
