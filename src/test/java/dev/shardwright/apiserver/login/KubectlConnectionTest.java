@@ -1,7 +1,5 @@
 package dev.shardwright.apiserver.login;
 
-import org.junit.jupiter.api.Tag;
-import dev.shardwright.times.SuiteShare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +20,7 @@ import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
 import dev.shardwright.cli.terminal.Terminal;
 import dev.shardwright.fakes.ExecutableFile;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -39,6 +38,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package dev.shardwright.apiserver.operator;
 
-import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.AuditLog.Call;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -34,7 +34,8 @@ class ReplaceVolumeCommandTest {
     @Test
     void waitingEndsIfTheOperatorHasStopped() {
         user.withFastPolls();
-        user.operatorWrites("esc/es");
+        // A command that waits on gets an answer that it cannot read, so the test ends.
+        user.standIn("sleep", "echo >>slept\n(($(wc -l <slept) < 100)) || echo broken >frozen");
         user.operatorSeenAt(Instant.now().minus(Duration.ofHours(1)), "pod-1", "build");
         user.withStatus("ElasticCluster", "es", PluginUser.CLUSTER_SPEC, MEMBER);
 

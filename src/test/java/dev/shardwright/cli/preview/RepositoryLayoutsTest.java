@@ -1,6 +1,5 @@
 package dev.shardwright.cli.preview;
 
-import dev.shardwright.times.SuiteShare;
 import static dev.shardwright.cli.preview.PreviewFiles.CLUSTER;
 import static dev.shardwright.cli.preview.PreviewFiles.cluster;
 import static dev.shardwright.cli.preview.PreviewFiles.secret;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.cli.command.CommandRun;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

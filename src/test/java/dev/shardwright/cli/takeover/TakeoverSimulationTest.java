@@ -1,6 +1,5 @@
 package dev.shardwright.cli.takeover;
 
-import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
