@@ -344,7 +344,7 @@ final class DocumentSteps implements CopyMethod {
             }
             copy.orderRest(rest);
         }
-        return await(rest, task);
+        return awaitRest(rest, task);
     }
 
     /**
@@ -356,7 +356,30 @@ final class DocumentSteps implements CopyMethod {
         if (isWork) {
             context.documents().orderRest(last + 1);
         }
-        return last == 0 || await(isWork ? last + 1 : last, task);
+        return last == 0 || awaitRest(isWork ? last + 1 : last, task);
+    }
+
+    /**
+     * Waits until the pods rest, and the target has ended their requests. It goes on with one whose pod was killed, and
+     * that could bring back a deleted document after the last comparison.
+     */
+    private boolean awaitRest(int order, Task task) {
+        if (!await(order, task)) {
+            return false;
+        }
+        Instant end = context.now().plus(ATTEMPT);
+        for (List<String> busy = context.documents().beingWritten();
+                !busy.isEmpty();
+                busy = context.documents().beingWritten()) {
+            if (context.now().isAfter(end)) {
+                throw new WaitingException(
+                        MigrationReason.JobNotRunning,
+                        "the target still works on a write request for " + ShortList.of(busy)
+                                + ". If other clients write to these indices, stop them");
+            }
+            context.run().sleep(POLL);
+        }
+        return true;
     }
 
     /**

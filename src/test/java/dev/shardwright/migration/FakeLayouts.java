@@ -52,6 +52,9 @@ final class FakeLayouts implements LayoutApi {
     /** What the templates of the user give to each index. */
     ObjectNode ofTemplates = JsonNodeFactory.instance.objectNode();
 
+    /** The indices for which a bulk request runs. */
+    final Set<String> beingWritten = new TreeSet<>();
+
     long bytes = 1000;
 
     private final FakeElasticsearch cluster;
@@ -261,6 +264,11 @@ final class FakeLayouts implements LayoutApi {
     @Override
     public Reply<Outcome<Map<String, Long>>> documentsByType(String index) {
         return accepted(Map.of());
+    }
+
+    @Override
+    public Reply<Outcome<List<String>>> beingWritten(List<String> indices) {
+        return accepted(indices.stream().filter(beingWritten::contains).toList());
     }
 
     @Override

@@ -299,7 +299,6 @@ class IndexReplacementTest {
             {mappings: {properties: {name: {type: text}}}}                   | lacks these fields of goods-1: price. Declare them
             {mappings: {dynamic: true, _source: {enabled: false}}}           | could not be compared
             {settings: {mode: logsdb}, mappings: {dynamic: true}}            | with logsdb, set
-            {settings: {mapping.exclude_source_vectors: true}}               | would round the vectors
             {settings: {max_result_window: knn_vector}}                      | refuses the definition of goods-2
             {aliases: {orders: {}}}                                          | has the name of an index
             {settings: {number_of_shards: 600}, mappings: {dynamic: true}}   | needs 1200 shards

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.TargetCluster;
@@ -67,6 +68,14 @@ record ControlIndex(TargetCluster target, String name, String template) {
 
     void write(BlockedAtStart blocked) {
         target.require(api -> api.layoutApi().putDocument(name, BlockedAtStart.ID, Json.tree(blocked)));
+    }
+
+    Tombstones.OfUser gcDeletes() {
+        return read(Tombstones.OfUser.ID, Tombstones.OfUser.class).orElse(new Tombstones.OfUser(Map.of()));
+    }
+
+    void write(Tombstones.OfUser values) {
+        target.require(api -> api.layoutApi().putDocument(name, Tombstones.OfUser.ID, Json.tree(values)));
     }
 
     OrderProgress progress(int order, int pods) {

@@ -39,7 +39,7 @@ record CopyObstacles(TargetCluster target, VectorRule vectors) {
                 refusalOfTarget(copy).ifPresent(obstacles::add);
             }
             if (view.use(copy) == TargetIndexRule.Use.Adopt) {
-                vectors.obstacle(target.require(api -> api.layoutApi().layout(copy.target())))
+                vectors.obstacle(copy.source(), target.require(api -> api.layoutApi().layout(copy.target())))
                         .ifPresent(obstacles::add);
             }
         }

@@ -75,6 +75,7 @@ final class CopyUpdates {
         copy.settings().properties().forEach(setting -> changed.put(setting.getKey(), setting.getValue()));
         changed.entrySet()
                 .removeIf(setting -> copy.meanwhile().has(setting.getKey())
+                        || setting.getKey().equals(Tombstones.SETTING)
                         || setting.getValue()
                                 .equals(Objects.requireNonNullElse(stored.get(setting.getKey()), NullNode.instance)));
         return changed;

@@ -247,6 +247,7 @@ public final class DocumentCopy {
         });
         CopyLedger prepared = new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view())
                 .prepare(copies, wanted.followSource());
+        new Tombstones(control, prepared.equals(view.ledger()) ? view : view()).shorten();
         if (task == CopyOrder.Task.Compare) {
             handOver().noteWriteBlocks(copies);
         }
@@ -317,6 +318,12 @@ public final class DocumentCopy {
      */
     public void orderRest(int number) {
         control.write(new CopyOrder(number, CopyOrder.Task.Copy, null, List.of()));
+    }
+
+    /** The copies for which the target still works on a write request, such as one of a killed pod. */
+    public List<String> beingWritten() {
+        List<String> copies = List.copyOf(control.ledger().copies().keySet());
+        return target.require(api -> api.layoutApi().beingWritten(copies));
     }
 
     /** Creates what is missing of the logins and the Job. False while a login is not known to work. */

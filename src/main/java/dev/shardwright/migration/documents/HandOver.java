@@ -122,6 +122,7 @@ public final class HandOver {
                 settings.want(copy.target(), copy.pipelines());
             }
         }
+        new Tombstones(control, view).drop(copies, settings);
         rollovers.prepare(copies, view, settings);
         settings.sendTo(target);
         new TargetStreams(migration.getSpec(), wanted.source(), target).assemble(copies, view, now);

@@ -72,7 +72,7 @@ record WantedCopies(MigrationSpec spec, TargetCluster source, VectorRule vectors
                     String name =
                             stream.isPresent() ? WantedCopy.nameOfMember(renamed.ofMember(index)) : renamed.of(index);
                     IndexTranslation translation = IndexTranslation.of(layout, ignored::contains);
-                    vectors.keepVectors(translation);
+                    vectors.keepVectors(translation, layout);
                     copies.add(new WantedCopy(layout, translation, name, stream, meanwhileOf(translation, meanwhile)));
                 });
         return copies;

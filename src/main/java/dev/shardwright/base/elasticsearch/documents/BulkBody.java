@@ -16,12 +16,10 @@ final class BulkBody {
         for (DocumentWrite write : writes) {
             lines.addAll(
                     switch (write) {
-                        case DocumentWrite.Create(var key, var source) ->
-                            List.of(action("create", key, ""), source.inOneLine());
                         case DocumentWrite.Put(var key, var source) ->
                             List.of(action("index", key, ""), source.inOneLine());
-                        case DocumentWrite.Replace(var key, var source, long seqNo, long term) ->
-                            List.of(action("index", key, condition(seqNo, term)), source.inOneLine());
+                        case DocumentWrite.Versioned(var key, var source, long version) ->
+                            List.of(action("index", key, external(version)), source.inOneLine());
                         case DocumentWrite.Delete(var key, long seqNo, long term) ->
                             List.of(action("delete", key, condition(seqNo, term)));
                     });
@@ -34,6 +32,10 @@ final class BulkBody {
             body[position++] = '\n';
         }
         return body;
+    }
+
+    private static String external(long version) {
+        return ",\"version\":" + version + ",\"version_type\":\"external\"";
     }
 
     private static String condition(long seqNo, long primaryTerm) {

@@ -159,6 +159,7 @@ final class DocumentAnswers {
         StoredDocument document(boolean withSource) {
             require(id != null, "a document has no _id");
             require(source != null || !withSource, "a document has no _source");
+            require(version >= 0 || !withSource, "a document has no _version");
             Optional<String> used = routing == null || routing.isEmpty() ? Optional.empty() : Optional.of(routing);
             return new StoredDocument(new DocumentKey(id, used), seqNo, primaryTerm, version, source);
         }

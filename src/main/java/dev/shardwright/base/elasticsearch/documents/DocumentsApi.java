@@ -1,5 +1,6 @@
 package dev.shardwright.base.elasticsearch.documents;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.layout.WriteState;
@@ -48,6 +49,8 @@ public interface DocumentsApi {
 
     /** A digest of the mappings and settings of an index. See {@link IndexDefinition#revision}. */
     String revision(String index);
+
+    JsonNode mappings(String index);
 
     /** The checkpoints of the primary shards of an index, with one element for each shard. */
     List<Checkpoints> checkpoints(String index);

@@ -10,7 +10,7 @@ public final class DocumentsException extends RuntimeException {
         INDEX_GONE,
         /** The login or the certificate is not accepted. */
         LOGIN,
-        /** The server asks for fewer requests. */
+        /** The server asks for fewer requests, or does not answer in time. */
         BUSY,
         /** The index cannot have this document. */
         REFUSED,

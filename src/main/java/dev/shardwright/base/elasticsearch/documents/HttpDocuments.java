@@ -121,6 +121,15 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     }
 
     @Override
+    public JsonNode mappings(String index) {
+        return ask("GET", path(index, "_mapping"), null, body -> {
+            JsonNode mappings = tree(body).path(index).path("mappings");
+            require(mappings.isObject(), "the mappings are missing");
+            return mappings;
+        });
+    }
+
+    @Override
     public List<Checkpoints> checkpoints(String index) {
         return ask(
                 "GET",
@@ -234,7 +243,7 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     @Override
     public List<StoredDocument> read(
             String index, int shard, List<SeqRange> ranges, Set<String> known, int size, int mostBytes) {
-        var search = Map.of("size", size, "query", without(known, ranges), "sort", List.of("_seq_no"));
+        var search = Map.of("size", size, "query", without(known, ranges), "sort", List.of("_seq_no"), "version", true);
         String request = search(index, OptionalInt.of(shard)) + wholeSource(index);
         return ask("POST", request, Json.bytes(search), mostBytes, body -> {
             Search answer = DocumentAnswers.search(body, true);
@@ -257,7 +266,7 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
         String request = search(index, OptionalInt.empty())
                 + wholeSource(index)
                 + (routing.length() < ExactNameClient.ADDRESS_LIMIT ? "&routing=" + routing : "");
-        byte[] search = Json.bytes(Map.of("size", ids.size(), "query", withIds(ids)));
+        byte[] search = Json.bytes(Map.of("size", ids.size(), "query", withIds(ids), "version", true));
         return ask("POST", request, search, mostBytes, body -> DocumentAnswers.search(body, true).hits);
     }
 
@@ -462,9 +471,11 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
     private <T> T send(Request<T> request, AtomicBoolean tooLarge) {
         AtomicBoolean gone = new AtomicBoolean();
         AtomicBoolean hasSmallWindow = new AtomicBoolean();
+        AtomicBoolean hasProxyGivenUp = new AtomicBoolean();
         Reply<T> reply = client.ask(request.accepting(error -> {
             gone.set(error.is(404, "index_not_found_exception"));
             tooLarge.set(error.status() == 413);
+            hasProxyGivenUp.set(error.status() == 504);
             hasSmallWindow.set(error.json().toString().contains("[index.max_result_window]"));
             return request.errors().read(error);
         }));
@@ -478,8 +489,8 @@ public final class HttpDocuments implements DocumentsApi, AutoCloseable {
                 Cause other =
                         switch (failure.problem()) {
                             case UNAUTHORIZED, FORBIDDEN, TLS -> Cause.LOGIN;
-                            case BUSY -> Cause.BUSY;
-                            default -> Cause.OTHER;
+                            case BUSY, TIMED_OUT -> Cause.BUSY;
+                            default -> hasProxyGivenUp.get() ? Cause.BUSY : Cause.OTHER;
                         };
                 Cause why = tooLarge.get() ? Cause.TOO_LARGE : other;
                 throw new DocumentsException(gone.get() ? Cause.INDEX_GONE : why, failure.message());

@@ -61,9 +61,14 @@ public final class SourceBytes {
         return new String(bytes, from, length(), UTF_8);
     }
 
+    /** Whether both have the same text, as a bulk request would send it. */
+    public boolean hasTextOf(SourceBytes other) {
+        return hasBytesOf(other) || inOneLine().hasBytesOf(other.inOneLine());
+    }
+
     /** Whether both have the same values. A server that builds the source from its fields can write them in another order. */
-    public boolean hasContentOf(SourceBytes other) {
-        if (hasBytesOf(other) || inOneLine().hasBytesOf(other.inOneLine())) {
+    boolean hasContentOf(SourceBytes other) {
+        if (hasTextOf(other)) {
             return true;
         }
         try {
@@ -91,19 +96,28 @@ public final class SourceBytes {
 
     private SourceBytes compact() {
         ByteArrayOutputStream line = new ByteArrayOutputStream(length());
-        try (JsonParser in = JSON.createParser(bytes, from, length());
+        try (JsonParser in = parser();
                 JsonGenerator out = JSON.createGenerator(line)) {
             while (in.nextToken() != null) {
-                if (in.currentToken().isNumeric()) {
-                    out.writeNumber(in.getText());
-                } else {
-                    out.copyCurrentEvent(in);
-                }
+                copyToken(in, out);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return of(line.toByteArray());
+    }
+
+    JsonParser parser() throws IOException {
+        return JSON.createParser(bytes, from, length());
+    }
+
+    /** Copies the present token, and a number with all its digits. */
+    static void copyToken(JsonParser in, JsonGenerator out) throws IOException {
+        if (in.currentToken().isNumeric()) {
+            out.writeNumber(in.getText());
+        } else {
+            out.copyCurrentEvent(in);
+        }
     }
 
     int copyTo(byte[] target, int position) {

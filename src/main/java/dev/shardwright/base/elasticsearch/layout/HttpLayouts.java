@@ -232,6 +232,16 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     }
 
     @Override
+    public Reply<Outcome<List<String>>> beingWritten(List<String> indices) {
+        return client.ask(Request.get(
+                        "/_tasks?detailed=true&actions=indices:data/write/bulk*",
+                        LayoutJson.Tasks.class,
+                        tasks -> tasks.naming(indices))
+                .as(Kind.TABLE)
+                .refusable());
+    }
+
+    @Override
     public Reply<Outcome<Done>> blockWritesBySetting(List<String> indices) {
         return Outcome.map(
                 client.askInParts(indices, part -> Request.put(

@@ -65,6 +65,9 @@ public interface LayoutApi {
      */
     Reply<Outcome<Map<String, WriteState>>> writeStates(List<String> indices);
 
+    /** Those of these indices for which a node works on a bulk request, or has one in a queue. */
+    Reply<Outcome<List<String>>> beingWritten(List<String> indices);
+
     /**
      * The write block of versions before 7.9. It does not wait for writes that have begun, so {@link #writeStates} can still
      * change.

@@ -1,5 +1,6 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -29,6 +30,27 @@ final class LayoutJson {
     static List<IndexDefinition> layouts(List<String> names, Map<String, Index> all) {
         require(all.keySet().equals(Set.copyOf(names)), "it does not describe exactly these indices");
         return names.stream().map(name -> all.get(name).layout(name)).toList();
+    }
+
+    /** The running bulk requests by node. The tasks of a node that did not answer are missing. */
+    record Tasks(Map<String, Node> nodes, Optional<JsonNode> nodeFailures, Optional<JsonNode> taskFailures) {
+        record Node(Map<String, Task> tasks) {}
+
+        record Task(String description) {}
+
+        /** The indices that a whole request names as its only one, or a part of a request with one of its shards. */
+        List<String> naming(List<String> indices) {
+            require(nodeFailures.isEmpty() && taskFailures.isEmpty(), "not every node has listed its tasks");
+            List<String> all = nodes.values().stream()
+                    .flatMap(node -> node.tasks().values().stream())
+                    .map(Task::description)
+                    .toList();
+            return indices.stream()
+                    .filter(index -> all.stream()
+                            .anyMatch(text ->
+                                    text.contains("indices[" + index + "]") || text.contains("index[" + index + "][")))
+                    .toList();
+        }
     }
 
     record Index(ObjectNode mappings, ObjectNode settings, ObjectNode aliases) {

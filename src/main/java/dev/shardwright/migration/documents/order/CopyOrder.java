@@ -22,8 +22,8 @@ public record CopyOrder(int number, Task task, Long maxBytesPerSec, List<IndexCo
     }
 
     /**
-     * Each task copies what has changed, deletes on the target what the source has deleted, and compares the ID, routing and
-     * content of each document of the target that no earlier order has compared.
+     * Each task copies what has changed, deletes on the target what the source has deleted, and compares the ID, routing,
+     * version and content of each document of the target that no earlier order has compared.
      */
     public enum Task {
         /** The source accepts writes. The next order judges the documents that differ. */

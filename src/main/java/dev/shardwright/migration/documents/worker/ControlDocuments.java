@@ -19,8 +19,17 @@ record ControlDocuments(PatientCluster target, String index) {
     }
 
     <T> List<Optional<T>> read(List<String> ids, Class<T> type) {
+        return target.ask(index, api -> get(api, ids, type));
+    }
+
+    /** Reads a record within another request, which is repeated if this fails. */
+    <T> Optional<T> readOnce(DocumentsApi api, String id, Class<T> type) {
+        return get(api, List.of(id), type).getFirst();
+    }
+
+    private <T> List<Optional<T>> get(DocumentsApi api, List<String> ids, Class<T> type) {
         List<DocumentKey> keys = ids.stream().map(ControlDocuments::key).toList();
-        return target.ask(index, api -> api.get(index, keys, DocumentsApi.LARGEST_ANSWER)).stream()
+        return api.get(index, keys, DocumentsApi.LARGEST_ANSWER).stream()
                 .map(found -> found.map(document -> parsed(document, type)))
                 .toList();
     }
@@ -40,8 +49,18 @@ record ControlDocuments(PatientCluster target, String index) {
                 .<DocumentWrite>map(value ->
                         new DocumentWrite.Put(key(value.getKey()), SourceBytes.of(Json.bytes(value.getValue()))))
                 .toList();
-        for (WriteResult result : target.write(index, writes)) {
-            if (result.effect() != WriteResult.Effect.WRITTEN) {
+        send(writes);
+    }
+
+    /** Stores a record unless it exists, and returns the stored one. All pods get the same. */
+    <T> T agreeOn(String id, T proposal, Class<T> type) {
+        send(List.of(new DocumentWrite.Versioned(key(id), SourceBytes.of(Json.bytes(proposal)), 1)));
+        return read(id, type).orElseThrow(() -> new CopyProblem(State.Waiting, target.about(index, id + " is gone.")));
+    }
+
+    private void send(List<DocumentWrite> writes) {
+        for (WriteResult result : target.write(index, writes, api -> {})) {
+            if (result.effect() != WriteResult.Effect.WRITTEN && result.effect() != WriteResult.Effect.CONFLICT) {
                 throw new CopyProblem(State.Waiting, target.about(index, result.error()));
             }
         }

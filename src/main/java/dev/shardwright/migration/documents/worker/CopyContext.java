@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 
 /** What all parts of the work on one order use. */
 record CopyContext(
+        int order,
         PatientCluster source,
         PatientCluster target,
         ControlDocuments control,

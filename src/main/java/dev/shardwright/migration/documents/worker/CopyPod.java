@@ -132,6 +132,7 @@ public final class CopyPod implements Runnable {
         tally = fresh;
         PatientCluster to = new PatientCluster("target", target, fresh, pauses);
         CopyContext context = new CopyContext(
+                order.number(),
                 new PatientCluster("source", source, fresh, pauses),
                 to,
                 new ControlDocuments(to, controlIndex),

@@ -1,10 +1,8 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
+import java.time.Duration;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
-import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
-import dev.shardwright.base.util.ShortText;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,17 +15,23 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Makes single documents of the target equal to those of the source. It reads the target first, then the source, and writes
- * only if the target has not changed since. So an older state never replaces a newer one, whichever pod is late.
+ * Makes single documents of the target equal to those of the source. It reads the target first, and then the source. A
+ * write can only raise a version, so a document that needs the same or a lower one is deleted first.
  */
-record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSize pages, Tally tally) {
+record DocumentSync(
+        IndexSide source, IndexSide target, TargetWriter writer, LayoutGate gate, PageSize pages, Tally tally) {
+    /** The server forgets a deleted document with the next tick of its clock, which comes every 200 ms. */
+    private static final Duration UNTIL_FORGOTTEN = Duration.ofMillis(200);
+
+    private static final int MOST_PASSES = 50;
+
     /**
      * What may be changed.
      *
      * @param copiesUpTo a document with a higher sequence number is left to a later round, because a failover can still
      *     take it back
      * @param verifies whether it counts equal documents as compared, and reads again what it has written
-     * @param rewrites whether it also writes a document that has the same content on both sides
+     * @param rewrites whether it also writes a document that is equal on both sides
      */
     record Scope(long copiesUpTo, boolean deletes, boolean verifies, boolean rewrites) {
         static final Scope DELETIONS = new Scope(Long.MIN_VALUE, true, false, false);
@@ -51,11 +55,34 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
         }
     }
 
-    /** Writes documents that the target probably lacks. Returns those of which it has a version. */
-    List<DocumentKey> create(List<StoredDocument> documents) {
-        return write(documents.stream()
-                .<DocumentWrite>map(document -> new DocumentWrite.Create(document.key(), document.source()))
-                .toList());
+    /**
+     * Writes the documents that the target lacks, or has with a lower version. Returns the keys of the others.
+     *
+     * @param looksFirst whether it reads the target first. Otherwise a document can replace one with the same ID and
+     *     another routing, and only a check for missing documents finds that
+     */
+    List<DocumentKey> offer(List<StoredDocument> originals, boolean looksFirst, int mostBytes) {
+        if (!looksFirst) {
+            return writer.write(originals);
+        }
+        List<Optional<StoredDocument>> copies = target.get(keysOf(originals), mostBytes);
+        List<StoredDocument> newer = new ArrayList<>();
+        List<DocumentKey> others = new ArrayList<>();
+        for (int i = 0; i < originals.size(); i++) {
+            StoredDocument original = originals.get(i);
+            Optional<StoredDocument> copy = copies.get(i);
+            if (copy.isEmpty() || (GoneDocumentRule.is(original.key(), copy) && !isInTheWay(copy, original))) {
+                newer.add(original);
+            } else {
+                others.add(original.key());
+            }
+        }
+        others.addAll(writer.write(newer));
+        return others;
+    }
+
+    private static boolean isInTheWay(Optional<StoredDocument> copy, StoredDocument original) {
+        return copy.isPresent() && copy.get().version() >= original.version();
     }
 
     /**
@@ -64,19 +91,37 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
      */
     Set<DocumentKey> sync(Collection<DocumentKey> keys, Scope scope) {
         Set<DocumentKey> absent = new HashSet<>();
+        List<DocumentKey> open = pass(keys, scope, absent);
+        for (int passes = 1; !open.isEmpty(); passes++) {
+            if (passes == MOST_PASSES) {
+                throw new CopyProblem(
+                        State.Waiting,
+                        "Index " + target.name() + " of the target refuses the version of "
+                                + CopyProblem.name(open.getFirst()) + ", because it remembers a deleted document. Set"
+                                + " index.gc_deletes to 0ms there, as the operator does before each round.");
+            }
+            target.pauses().pause(UNTIL_FORGOTTEN);
+            open = pass(open, scope, absent);
+        }
+        return absent;
+    }
+
+    /** Looks at each document once. Returns the keys of those that need another look. */
+    private List<DocumentKey> pass(Collection<DocumentKey> keys, Scope scope, Set<DocumentKey> absent) {
         Deque<DocumentKey> open = new ArrayDeque<>(keys);
+        List<DocumentKey> again = new ArrayList<>();
         while (!open.isEmpty()) {
             pages.next(
                     open.size(),
                     (size, mostBytes) -> {
                         List<DocumentKey> page = open.stream().limit(size).toList();
-                        List<DocumentKey> conflicts = syncPage(page, scope, mostBytes, absent);
+                        List<DocumentKey> left = syncPage(page, scope, mostBytes, absent);
                         page.forEach(key -> open.remove());
-                        return open.addAll(conflicts);
+                        return again.addAll(left);
                     },
                     why -> tooLarge(CopyProblem.name(open.getFirst()), why));
         }
-        return absent;
+        return again;
     }
 
     CopyProblem tooLarge(String document, String why) {
@@ -93,9 +138,10 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
                 .mapToObj(i -> originals.get(i).or(() -> copies.get(i)))
                 .flatMap(Optional::stream)
                 .toList());
-        List<DocumentWrite> writes = new ArrayList<>();
+        Comparison comparison = new Comparison(target);
+        List<StoredDocument> gone = new ArrayList<>();
+        List<StoredDocument> inTheWay = new ArrayList<>();
         List<StoredDocument> written = new ArrayList<>();
-        boolean removes = false;
         int equal = 0;
         for (int i = 0; i < keys.size(); i++) {
             DocumentKey key = keys.get(i);
@@ -103,37 +149,41 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
             if (!GoneDocumentRule.is(key, originals.get(i))) {
                 absent.add(key);
                 if (scope.deletes() && GoneDocumentRule.mayDelete(key, copy, originals.get(i))) {
-                    writes.add(new DocumentWrite.Delete(
-                            key, copy.get().seqNo(), copy.get().primaryTerm()));
-                    removes = true;
+                    gone.add(copy.get());
                 }
                 continue;
             }
             absent.remove(key);
             StoredDocument original = originals.get(i).orElseThrow();
-            if (!scope.rewrites()
-                    && GoneDocumentRule.is(key, copy)
-                    && copy.get().source().hasContentOf(original.source())) {
+            if (!scope.rewrites() && comparison.areEqual(original, copy)) {
                 equal++;
             } else if (original.seqNo() <= scope.copiesUpTo() && hasRoomFor(key, copy, mostBytes)) {
-                writes.add(copyOf(original, copy));
+                if (isInTheWay(copy, original)) {
+                    inTheWay.add(copy.get());
+                }
                 written.add(original);
             }
         }
-        if (removes) {
+        if (!gone.isEmpty() || !inTheWay.isEmpty()) {
             // An index that was created again lacks all documents, and the target may have their last copy.
             source.requireSameIndex();
         }
         if (!written.stream().allMatch(scope::hasSeen)) {
             gate.pass();
         }
-        List<DocumentKey> conflicts = write(writes);
+        List<DocumentKey> again = new ArrayList<>(writer.delete(gone, tally::deleted));
+        if (!inTheWay.isEmpty()) {
+            writer.delete(inTheWay, uncounted -> {});
+            target.pauses().pause(UNTIL_FORGOTTEN);
+        }
+        Set<DocumentKey> conflicts = Set.copyOf(writer.write(written));
+        again.addAll(conflicts);
         if (scope.verifies()) {
             written.removeIf(document -> conflicts.contains(document.key()));
             requireStored(written, mostBytes);
             tally.compared(equal + written.size());
         }
-        return conflicts;
+        return again;
     }
 
     /** Whether the target's shard has no other document with this ID that must stay. */
@@ -156,84 +206,20 @@ record DocumentSync(IndexSide source, IndexSide target, LayoutGate gate, PageSiz
         return source.get(List.of(key), mostBytes).getFirst();
     }
 
-    private static DocumentWrite copyOf(StoredDocument original, Optional<StoredDocument> copy) {
-        return copy.isEmpty()
-                ? new DocumentWrite.Create(original.key(), original.source())
-                : new DocumentWrite.Replace(
-                        original.key(),
-                        original.source(),
-                        copy.get().seqNo(),
-                        copy.get().primaryTerm());
+    static List<DocumentKey> keysOf(List<StoredDocument> documents) {
+        return documents.stream().map(StoredDocument::key).toList();
     }
 
     private void requireStored(List<StoredDocument> written, int mostBytes) {
-        List<Optional<StoredDocument>> stored =
-                target.get(written.stream().map(StoredDocument::key).toList(), mostBytes);
+        List<Optional<StoredDocument>> stored = target.get(keysOf(written), mostBytes);
+        Comparison comparison = new Comparison(target);
         for (int i = 0; i < written.size(); i++) {
-            if (!areEqual(written.get(i), stored.get(i))) {
+            if (!comparison.areEqual(written.get(i), stored.get(i))) {
                 throw new CopyProblem(
                         State.Differs,
                         "Index " + target.name() + " of the target does not return "
                                 + CopyProblem.name(written.get(i).key()) + " as it was written.");
             }
         }
-    }
-
-    static boolean areEqual(StoredDocument one, Optional<StoredDocument> other) {
-        return GoneDocumentRule.is(one.key(), other)
-                && one.source().hasContentOf(other.get().source());
-    }
-
-    /** Sends the writes and counts them. Returns the keys whose condition did not hold. */
-    private List<DocumentKey> write(List<DocumentWrite> writes) {
-        List<WriteResult> results = target.cluster().write(target.name(), writes);
-        List<DocumentKey> conflicts = new ArrayList<>();
-        CopyProblem refusal = null;
-        int copied = 0;
-        int deleted = 0;
-        for (int i = 0; i < writes.size(); i++) {
-            DocumentWrite write = writes.get(i);
-            WriteResult result = results.get(i);
-            if (result.effect() == WriteResult.Effect.CONFLICT) {
-                conflicts.add(write.key());
-            } else if (result.effect() != WriteResult.Effect.WRITTEN) {
-                refusal = refusal == null ? refused(write, result) : refusal;
-            } else if (write instanceof DocumentWrite.Delete) {
-                deleted++;
-            } else {
-                copied++;
-            }
-        }
-        tally.copied(copied);
-        tally.deleted(deleted);
-        if (refusal != null) {
-            throw refusal;
-        }
-        return conflicts;
-    }
-
-    private CopyProblem refused(DocumentWrite write, WriteResult result) {
-        DocumentKey key = write.key();
-        String error = ShortText.clause(result.error());
-        if (result.effect() == WriteResult.Effect.FAILED) {
-            return new CopyProblem(
-                    State.Waiting,
-                    "Index " + target.name() + " of the target fails to write " + CopyProblem.name(key) + ": " + error
-                            + ". Correct that on the target, or delete the document on the source.");
-        }
-        if (result.effect() == WriteResult.Effect.LATER) {
-            return new CopyProblem(
-                    State.Refused,
-                    "Index " + target.name() + " of the target lacks the memory for " + CopyProblem.name(key)
-                            + ", which has "
-                            + (write.bytes() >> 20) + " MiB. Raise the heap of its nodes, which can need "
-                            + RejectionRule.gibibytesOfHeap(write)
-                            + "Gi for this write alone, or make the document smaller on the source, or"
-                            + " delete it there. The target says: " + error + ".");
-        }
-        return new CopyProblem(
-                State.Refused,
-                "Index " + target.name() + " of the target refuses " + CopyProblem.name(key) + ": " + error
-                        + ". Correct or delete the document on the source, or change the mapping on the target.");
     }
 }

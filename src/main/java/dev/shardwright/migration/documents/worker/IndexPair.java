@@ -54,7 +54,7 @@ final class IndexPair {
                 0,
                 context.pauses());
         gate = new LayoutGate(context, source, index);
-        sync = new DocumentSync(source, target, gate, new PageSize(context.workers(), context.rate()), context.tally());
+        sync = new DocumentSync(source, target, new TargetWriter(target, context, new WriteSize()), gate, new PageSize(context.workers(), context.rate()), context.tally());
         prefix = prefixOf(index);
         pod = context.share().pod();
     }
@@ -77,13 +77,23 @@ final class IndexPair {
         target.requireSameIndex();
     }
 
-    void copyChanges() {
+    /**
+     * For each shard of the source, the last operation that a round copies. It is the same for all pods. Otherwise one
+     * could write a document that another one has already replaced by a later one with a lower version.
+     */
+    record Limit(List<Long> operations) {}
+
+    /** @param findsMissing whether the order ends with a check for missing documents, as long as there was none */
+    void copyChanges(String round, boolean findsMissing) {
         List<Long> last = source.lastOperations();
         List<Followed> before = followed(pod);
         if (shards().stream().allMatch(shard -> before.get(shard).copiedUpTo() == last.get(shard))) {
             return;
         }
         source.settle(last);
+        List<Long> limit = context.control()
+                .agreeOn(prefix + "-limit-" + round, new Limit(last), Limit.class)
+                .operations();
         gate.pass();
         for (int shard : shards()) {
             Followed old = before.get(shard);
@@ -94,14 +104,15 @@ final class IndexPair {
                         "Shard " + shard + " of index " + name() + " of the source has lost writes that were"
                                 + " already copied, for example by a restore.");
             }
-            if (last.get(shard) > old.copiedUpTo()) {
-                CopyProblem.within(followedId(shard, pod), () -> copy(shard, old, last.get(shard)));
+            if (limit.get(shard) > old.copiedUpTo()) {
+                boolean looksFirst = !findsMissing || old.complete();
+                CopyProblem.within(followedId(shard, pod), () -> copy(shard, old, limit.get(shard), looksFirst));
             }
         }
     }
 
-    private boolean copy(int shard, Followed old, long last) {
-        sourceShard(shard).copy(old.copiedUpTo(), last, upTo -> {
+    private boolean copy(int shard, Followed old, long last, boolean looksFirst) {
+        sourceShard(shard).copy(old.copiedUpTo(), last, looksFirst, upTo -> {
             // A shard can take days, and all of that is lost if it was restored meanwhile.
             source.requireSameHistory();
             store(shard, new Followed(upTo, old.deletedUpTo(), old.complete()));
@@ -293,6 +304,6 @@ final class IndexPair {
     }
 
     private String comparedId(int shard) {
-        return prefix + "-" + shard + "-compared-" + pod;
+        return prefix + "-" + shard + "-compared-with-versions-" + pod;
     }
 }

@@ -20,6 +20,11 @@ final class LayoutGate {
         this.revision = index.revision();
     }
 
+    /** Whether the mappings of the copy change with those of the source. */
+    boolean followsSource() {
+        return !keepsMappings;
+    }
+
     /**
      * Waits until the copy has the present mappings of the source. Afterwards, each document that the source had before
      * this call may be written.

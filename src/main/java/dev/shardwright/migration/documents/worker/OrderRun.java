@@ -114,7 +114,7 @@ final class OrderRun {
 
         private Need copy(IndexPair pair) {
             if (pair.tracksChanges()) {
-                pair.copyChanges();
+                pair.copyChanges(name, order.task() == Task.Compare);
             }
             if (scans(pair)) {
                 pair.scanSource(scan(pair));

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.worker;
 
+import java.util.function.Consumer;
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
@@ -106,9 +107,11 @@ final class PatientCluster {
     /**
      * Sends the writes that the server has rejected again, without the others. After each rejection a request has half as
      * many, because a node with a small heap never accepts a large one. If {@link RejectionRule} gives one up, all that
-     * are left have its result.
+     * are left have its result. A request without an answer in time counts as rejected.
+     *
+     * @param guard runs just before each request, and can throw
      */
-    List<WriteResult> write(String index, List<DocumentWrite> writes) {
+    List<WriteResult> write(String index, List<DocumentWrite> writes, Consumer<DocumentsApi> guard) {
         WriteResult[] results = new WriteResult[writes.size()];
         List<Integer> open =
                 new ArrayList<>(IntStream.range(0, writes.size()).boxed().toList());
@@ -116,6 +119,7 @@ final class PatientCluster {
         while (!open.isEmpty()) {
             AtomicInteger triesAlone = new AtomicInteger();
             ask(index, api -> {
+                guard.accept(api);
                 List<Integer> sent = open.subList(0, Math.min(portion.get(), open.size()));
                 int tries = sent.size() == 1 ? triesAlone.incrementAndGet() : 0;
                 send(api, index, writes, sent, results);

@@ -3,11 +3,15 @@ package dev.shardwright.migration.documents.worker;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
-/** How a pod waits. Tests make it shorter. */
+/** How a pod waits, and its clock. Tests replace both. */
 interface Pauses {
     Pauses REAL = Thread::sleep;
 
     void sleep(Duration time) throws InterruptedException;
+
+    default long nanoTime() {
+        return System.nanoTime();
+    }
 
     /** @throws CancellationException if the work is no longer wanted */
     default void pause(Duration time) {

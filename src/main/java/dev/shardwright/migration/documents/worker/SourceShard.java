@@ -23,9 +23,10 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
     /**
      * Copies the documents whose sequence numbers are above {@code after}, up to {@code upTo}.
      *
+     * @param looksFirst see {@link DocumentSync#offer}
      * @param reached gets each sequence number up to which all is copied
      */
-    void copy(long after, long upTo, LongConsumer reached) {
+    void copy(long after, long upTo, boolean looksFirst, LongConsumer reached) {
         for (long from = after + 1; from <= upTo; ) {
             SeqRange region = Batch.firstRegion(from, upTo);
             SortedMap<Long, Integer> blocks = reader.blocks(region);
@@ -34,7 +35,7 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
                 blocks.keySet().forEach(block -> counts.put(block, Ledger.UNKNOWN));
                 ledger.writeCounts(from, counts);
                 Workers.inOrder(
-                        Batch.of(blocks, Batch.FOR_CONTENT), batch -> copy(batch, region, upTo), (batch, lines) -> {
+                        Batch.of(blocks, Batch.FOR_CONTENT), batch -> copy(batch, region, upTo, looksFirst), (batch, lines) -> {
                             counts.putAll(lines);
                             ledger.writeCounts(region.from(), counts);
                             reached.accept(Math.min(batch.end(), region.to()));
@@ -45,7 +46,7 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
         reached.accept(upTo);
     }
 
-    private Map<Long, Integer> copy(Batch batch, SeqRange range, long upTo) {
+    private Map<Long, Integer> copy(Batch batch, SeqRange range, long upTo, boolean looksFirst) {
         Map<Long, Set<Line>> blocks = ledger.read(batch);
         List<DocumentKey> existing = new ArrayList<>();
         reader.read(batch.within(range), (page, mostBytes) -> {
@@ -56,9 +57,9 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
             }
             // The ledger comes first, so that it knows each document of the target, whenever the pod is killed.
             ledger.write(changed);
-            existing.addAll(sync.create(page));
+            existing.addAll(sync.offer(page, looksFirst, mostBytes));
         });
-        sync.sync(existing, Scope.changes(upTo));
+        sync.sync(existing, sync.gate().followsSource() ? Scope.changes(upTo) : Scope.copies(upTo));
         return sizes(blocks);
     }
 

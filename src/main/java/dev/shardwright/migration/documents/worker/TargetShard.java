@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.worker;
 
+import dev.shardwright.migration.documents.worker.DocumentSync.Scope;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * Compares a pod's share of one shard of the target with the source. It follows the target's sequence numbers, so it sees
- * each write once, whoever has made it. It changes no document.
+ * each write once, whoever has made it. It changes no content, but corrects a version: that loses nothing.
  *
  * <p>A difference is at first only a doubt, because the source may just have changed. If neither side has changed after the
  * next copy, it is real.
@@ -100,14 +101,17 @@ final class TargetShard {
 
     private Map<Long, Doubt> compare(Batch batch, SeqRange range) {
         Map<Long, Doubt> found = new HashMap<>();
+        List<DocumentKey> withOtherVersion = new ArrayList<>();
         reader.read(
                 batch.within(range),
-                (page, mostBytes) -> found.putAll(differences(unconfirmed(page, mostBytes), mostBytes)));
+                (page, mostBytes) ->
+                        found.putAll(differences(unconfirmed(page, mostBytes), mostBytes, withOtherVersion)));
+        sync.sync(withOtherVersion, Scope.EVERYTHING);
         return found;
     }
 
     /**
-     * The documents that searches of the source do not show with the same content. The copy writes one shard of the source
+     * The documents that searches of the source do not show as equal. The copy writes one shard of the source
      * after the other, so few searches, each in one shard, find nearly all. A search that is behind does no harm: the change
      * that it lacks is copied and compared later.
      */
@@ -116,13 +120,14 @@ final class TargetShard {
         page.forEach(copy -> open.put(copy.key(), copy));
         List<StoredDocument> others = new ArrayList<>();
         IndexSide source = sync.source();
+        Comparison comparison = new Comparison(sync.target());
         for (boolean paysOff = true; paysOff && !open.isEmpty(); ) {
             int before = open.size();
             DocumentKey first = open.keySet().iterator().next();
             List<String> ids = open.keySet().stream().map(DocumentKey::id).toList();
             for (StoredDocument original : source.ask(api -> api.find(source.name(), first, ids, mostBytes))) {
                 StoredDocument copy = open.remove(original.key());
-                if (copy != null && !copy.source().hasContentOf(original.source())) {
+                if (copy != null && !comparison.areEqual(copy, Optional.of(original))) {
                     others.add(copy);
                 }
             }
@@ -134,19 +139,28 @@ final class TargetShard {
         return others;
     }
 
-    private Map<Long, Doubt> differences(List<StoredDocument> page, int mostBytes) {
+    /**
+     * The documents with other content than on the source.
+     *
+     * @param withOtherVersion gets the keys of those that differ only in their version
+     */
+    private Map<Long, Doubt> differences(List<StoredDocument> page, int mostBytes, List<DocumentKey> withOtherVersion) {
         if (page.isEmpty()) {
             return Map.of();
         }
-        List<DocumentKey> keys = page.stream().map(StoredDocument::key).toList();
+        List<DocumentKey> keys = DocumentSync.keysOf(page);
         List<Optional<StoredDocument>> originals = sync.source().get(keys, mostBytes);
         Map<Long, Doubt> found = new HashMap<>();
+        Comparison comparison = new Comparison(sync.target());
         for (int i = 0; i < page.size(); i++) {
-            if (!DocumentSync.areEqual(page.get(i), originals.get(i))) {
+            if (!comparison.haveSameContent(page.get(i), originals.get(i))) {
                 found.put(page.get(i).seqNo(), new Doubt(state(keys.get(i), originals.get(i)), round, false));
+            } else if (page.get(i).version() != originals.get(i).orElseThrow().version()) {
+                withOtherVersion.add(keys.get(i));
+            } else {
+                sync.tally().compared(1);
             }
         }
-        sync.tally().compared(page.size() - found.size());
         return found;
     }
 
@@ -166,8 +180,9 @@ final class TargetShard {
         for (int from = 0; from < open.size() && altered.isEmpty(); from += Batch.MOST_RANGES) {
             List<Long> some = open.subList(from, Math.min(open.size(), from + Batch.MOST_RANGES));
             Map<Long, Doubt> remaining = new HashMap<>();
+            List<DocumentKey> withOtherVersion = new ArrayList<>();
             reader.read(some.stream().map(seqNo -> new SeqRange(seqNo, seqNo)).toList(), (page, mostBytes) -> {
-                remaining.putAll(differences(page, mostBytes));
+                remaining.putAll(differences(page, mostBytes, withOtherVersion));
                 for (StoredDocument copy : page) {
                     Doubt now = remaining.get(copy.seqNo());
                     if (now != null && isConfirmed(doubts.get(copy.seqNo()), now)) {
@@ -176,6 +191,7 @@ final class TargetShard {
                     }
                 }
             });
+            sync.sync(withOtherVersion, Scope.EVERYTHING);
             some.forEach(seqNo -> doubts.remove(seqNo));
             doubts.putAll(remaining);
         }
@@ -188,7 +204,10 @@ final class TargetShard {
                             + (altered.size() == 1
                                     ? ""
                                     : ", and at least " + (altered.size() - 1) + " more that differ")
-                            + ". Stop all other writers of this index, and delete the document on the target.");
+                            + ". Another client or a late write of a stopped pod can be the cause. Stop other writers of"
+                            + " this index, if there are any, and delete the document on the target. If it differs again,"
+                            + " the target changes what it stores: get it from both indices, and correct the mappings or"
+                            + " settings of the target.");
         }
     }
 

@@ -65,11 +65,12 @@ class DocumentRequestsTest {
         server.answers(
                 200,
                 "{" + COMPLETE + ",\"hits\":{\"total\":{\"value\":1},\"hits\":[{\"_id\":\"😀\\\"\",\"_routing\":\"r\","
-                        + "\"_source\": " + source + " ,\"sort\":[7]}]}}");
+                        + "\"_source\": " + source + " ,\"sort\":[7],\"_version\":0}]}}");
         StoredDocument document = read().getFirst();
         assertThat(document.source().text()).isEqualTo(source);
         assertThat(document.key()).isEqualTo(new DocumentKey("😀\"", Optional.of("r")));
         assertThat(document.seqNo()).isEqualTo(7);
+        assertThat(document.version()).isZero();
         assertThat(server.requests().getLast())
                 .contains("_shards%3A0%7C_primary", "_source_exclude_vectors=false")
                 .doesNotContain("filter_path");
@@ -130,6 +131,7 @@ class DocumentRequestsTest {
                 "{" + COMPLETE + "}",
                 "{" + COMPLETE + ",\"hits\":{\"total\":3,\"hits\":[]}}",
                 "{" + COMPLETE + ",\"hits\":{\"total\":1,\"hits\":[{\"_id\":\"a\",\"sort\":[1]}]}}",
+                "{" + COMPLETE + ",\"hits\":{\"total\":1,\"hits\":[{\"_id\":\"a\",\"_source\":{},\"sort\":[1]}]}}",
                 "{" + COMPLETE + ",\"hits\":{\"total\":0,\"hits\":[",
                 "<html>"
             })
@@ -170,6 +172,14 @@ class DocumentRequestsTest {
         assertThat(failure(() -> api.uuid("i")).why()).isEqualTo(Cause.LOGIN);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {408, 429, 504})
+    void aWriteThatTakesTooLongAsksForASmallerOne(int status) {
+        server.answers(status, "{}");
+        assertThat(failure(() -> api.write("i", List.of(new DocumentWrite.Put(KEY, source("{}"))))).why())
+                .isEqualTo(Cause.BUSY);
+    }
+
     @Test
     void checkpointsAreThoseOfThePrimaryThatHasStarted() {
         String copy = "{\"routing\":{\"primary\":%s,\"state\":\"%s\"},"
@@ -189,7 +199,7 @@ class DocumentRequestsTest {
                 {"create":{"status":429,"error":{}}},{"create":{"status":400,"error":{"type":"document_parsing_exception",
                 "reason":"failed to parse field [n]. Preview of field's value: 'secret'",
                 "caused_by":{"reason":"secret"}}}}]}""");
-        DocumentWrite write = new DocumentWrite.Create(KEY, source("{}"));
+        DocumentWrite write = new DocumentWrite.Versioned(KEY, source("{}"), 1);
         List<WriteResult> results = api.write("i", List.of(write, write, write, write));
         assertThat(results)
                 .extracting(WriteResult::effect)
@@ -203,10 +213,10 @@ class DocumentRequestsTest {
     void noIdOrSourceCanEndALineOfABulkRequest() {
         DocumentKey odd = new DocumentKey("a\"}}\n", Optional.of("\\"));
         byte[] body = BulkBody.of(List.of(
-                new DocumentWrite.Replace(odd, source("{\n \"x\": 1.10, // why\n \"y\": \"\\n\"}"), 4, 2),
+                new DocumentWrite.Versioned(odd, source("{\n \"x\": 1.10, // why\n \"y\": \"\\n\"}"), 0),
                 new DocumentWrite.Delete(KEY, 5, 2)));
         assertThat(new String(body, UTF_8)).isEqualTo("""
-                {"index":{"_id":"a\\"}}\\n","routing":"\\\\","if_seq_no":4,"if_primary_term":2}}
+                {"index":{"_id":"a\\"}}\\n","routing":"\\\\","version":0,"version_type":"external"}}
                 {"x":1.10,"y":"\\n"}
                 {"delete":{"_id":"a","if_seq_no":5,"if_primary_term":2}}
                 """);

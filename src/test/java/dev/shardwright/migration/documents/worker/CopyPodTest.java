@@ -10,7 +10,6 @@ import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
-import dev.shardwright.base.elasticsearch.documents.SourceBytes;
 import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.documents.WriteResult.Effect;
 import dev.shardwright.base.util.Json;
@@ -410,14 +409,10 @@ class CopyPodTest {
         };
         List<Boolean> inTime = new CopyOnWriteArrayList<>();
         job.target.answer = write -> {
-            SourceBytes source =
-                    switch (write) {
-                        case DocumentWrite.Create create -> create.source();
-                        case DocumentWrite.Replace replace -> replace.source();
-                        default -> null;
-                    };
-            if (source != null && !source.text().equals("0")) {
-                inTime.add(Integer.parseInt(source.text()) <= job.target.mappings.get());
+            if (write instanceof DocumentWrite.Versioned copy
+                    && copy.key().id().matches("d[0-9]+")
+                    && !copy.source().text().equals("0")) {
+                inTime.add(Integer.parseInt(copy.source().text()) <= job.target.mappings.get());
             }
             return Optional.empty();
         };
@@ -441,7 +436,7 @@ class CopyPodTest {
         job.source.put(FROM, key("a"), "{}");
         List<String> written = new CopyOnWriteArrayList<>();
         job.target.answer = write -> {
-            if (write instanceof DocumentWrite.Replace) {
+            if (write instanceof DocumentWrite.Versioned && write.key().id().matches("[ab]")) {
                 written.add(write.key().id() + " under " + job.target.mappings);
             }
             return Optional.empty();
@@ -557,7 +552,7 @@ class CopyPodTest {
     void aTargetThatChangesEveryDocumentIsReportedBeforeAllAreRead() {
         start(1, 1, 1, 30_000);
         job.target.answer = write -> {
-            if (write instanceof DocumentWrite.Create) {
+            if (write.key().id().matches("d[0-9]+")) {
                 job.target.put(TO, write.key(), "{}");
                 return Optional.of(WriteResult.WRITTEN);
             }
@@ -588,15 +583,11 @@ class CopyPodTest {
     }
 
     @Test
-    void writesThatArriveAgainMuchLaterChangeNothing() {
+    void writesThatArriveAgainMuchLaterChangeNothingWhileVersionsRise() {
         start(1, 1, 1, 3);
+        job.source.remembersDeletions = Integer.MAX_VALUE;
         List<DocumentWrite> sent = new CopyOnWriteArrayList<>();
-        job.target.answer = write -> {
-            if (!(write instanceof DocumentWrite.Put)) {
-                sent.add(write);
-            }
-            return Optional.empty();
-        };
+        job.target.beforeBulk = (index, writes) -> sent.addAll(index.equals(TO) ? writes : List.of());
         for (int round = 0; round < 3; round++) {
             job.source.put(FROM, key("d0"), "{\"round\":" + round + "}");
             if (round == 1) {

@@ -34,6 +34,7 @@ class CopyStoriesTest {
         Random random = new Random(seed);
         int pods = 1 + random.nextInt(3);
         try (FakeJob job = new FakeJob(pods, 1 + random.nextInt(3), 1 + random.nextInt(3))) {
+            job.target.remembersDeletions = random.nextInt(8);
             Map<String, DocumentKey> stored = new HashMap<>();
             IntStream.range(0, IDS).forEach(i -> change(job.source, stored, random));
             job.target.before = (request, index) -> sometimesFail(random);
@@ -80,7 +81,13 @@ class CopyStoriesTest {
             if (action > 0) {
                 DocumentKey next = old != null && action > 1 ? old : key(id, "r" + random.nextInt(4));
                 stored.put(id, next);
-                source.put(FROM, next, "{\"n\":" + random.nextInt(3) + "}");
+                String content = "{\"n\":" + random.nextInt(3) + "}";
+                if (random.nextBoolean()) {
+                    source.put(FROM, next, content);
+                } else {
+                    // A version stays with external_gte, and can fall after a deletion.
+                    source.put(FROM, next, content, random.nextInt(4));
+                }
             }
             source.skip(FROM, random.nextInt(100));
             if (random.nextInt(5) == 0) {

@@ -1,5 +1,9 @@
 package dev.shardwright.migration.documents.worker;
 
+import dev.shardwright.base.util.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.UnaryOperator;
+import java.util.OptionalLong;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
@@ -33,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * A cluster in memory. As in Elasticsearch, an ID is unique only within a shard, a search sees the last refresh, a get sees
- * each write, and a refused write takes no sequence number.
+ * each write, a refused write takes no sequence number, and a deleted document keeps its version for a while.
  */
 final class FakeDocuments implements DocumentsApi {
     private static final int SCROLL_PAGE = 50;
@@ -50,6 +54,18 @@ final class FakeDocuments implements DocumentsApi {
     /** A larger bulk request gets 429. */
     volatile int mostWrites = Integer.MAX_VALUE;
 
+    /** For how many requests a deleted document keeps its version. This is the clock of index.gc_deletes. */
+    volatile int remembersDeletions = 1;
+
+    /** The mappings of each index. */
+    volatile String fields = "{}";
+
+    /** What the cluster returns for the content of a bulk request. */
+    volatile UnaryOperator<String> rebuilds = UnaryOperator.identity();
+
+    /** Gets each bulk request first, with its index. It can throw. */
+    volatile BiConsumer<String, List<DocumentWrite>> beforeBulk = (index, writes) -> {};
+
     /** Rises with each change of the mappings. */
     final AtomicInteger mappings = new AtomicInteger();
 
@@ -60,7 +76,10 @@ final class FakeDocuments implements DocumentsApi {
     private final Map<String, KeyPage> scrolls = new HashMap<>();
     private int names;
 
+    private record Tombstone(long version, long request) {}
+
     private static final class Shard {
+        final Map<String, Tombstone> deleted = new HashMap<>();
         final Map<String, StoredDocument> now = new HashMap<>();
         TreeMap<Long, List<StoredDocument>> visible = new TreeMap<>();
         long last = -1;
@@ -134,11 +153,18 @@ final class FakeDocuments implements DocumentsApi {
     }
 
     synchronized void put(String index, DocumentKey key, String json) {
-        store(index(index).of(key), key, SourceBytes.of(json.getBytes(UTF_8)));
+        Shard shard = index(index).of(key);
+        put(index, key, json, versionIn(shard, key).orElse(0) + 1);
+    }
+
+    /** Writes a document with an external version, whatever version it has had. */
+    synchronized void put(String index, DocumentKey key, String json, long version) {
+        store(index(index).of(key), key, SourceBytes.of(json.getBytes(UTF_8)), version);
     }
 
     synchronized void delete(String index, DocumentKey key) {
         Shard shard = index(index).of(key);
+        shard.deleted.put(key.id(), new Tombstone(versionIn(shard, key).orElse(0) + 1, requests.get()));
         shard.now.remove(key.id());
         shard.last++;
     }
@@ -164,6 +190,12 @@ final class FakeDocuments implements DocumentsApi {
                         StoredDocument::key, document -> document.source().text()));
     }
 
+    synchronized Map<DocumentKey, Long> versions(String index) {
+        return index(index).shards().stream()
+                .flatMap(shard -> shard.now.values().stream())
+                .collect(Collectors.toMap(StoredDocument::key, StoredDocument::version));
+    }
+
     synchronized String uuidOf(String index) {
         return index(index).uuid();
     }
@@ -185,9 +217,20 @@ final class FakeDocuments implements DocumentsApi {
         }
     }
 
-    private static void store(Shard shard, DocumentKey key, SourceBytes source) {
-        StoredDocument old = shard.now.get(key.id());
-        shard.now.put(key.id(), new StoredDocument(key, ++shard.last, 1, old == null ? 1 : old.version() + 1, source));
+    private static void store(Shard shard, DocumentKey key, SourceBytes source, long version) {
+        shard.deleted.remove(key.id());
+        shard.now.put(key.id(), new StoredDocument(key, ++shard.last, 1, version, source));
+    }
+
+    /** The version that decides about the next write of this ID. */
+    private OptionalLong versionIn(Shard shard, DocumentKey key) {
+        if (shard.now.containsKey(key.id())) {
+            return OptionalLong.of(shard.now.get(key.id()).version());
+        }
+        Tombstone tombstone = shard.deleted.get(key.id());
+        return tombstone == null || requests.get() - tombstone.request() > remembersDeletions
+                ? OptionalLong.empty()
+                : OptionalLong.of(tombstone.version());
     }
 
     private Index index(String name) {
@@ -213,6 +256,11 @@ final class FakeDocuments implements DocumentsApi {
     @Override
     public String revision(String index) {
         return request("revision", index, mappings::toString);
+    }
+
+    @Override
+    public JsonNode mappings(String index) {
+        return request("mappings", index, () -> Json.parse(fields).orElseThrow());
     }
 
     @Override
@@ -337,6 +385,7 @@ final class FakeDocuments implements DocumentsApi {
         if (writes.size() > mostWrites) {
             throw new DocumentsException(Cause.BUSY, "es_rejected_execution_exception");
         }
+        beforeBulk.accept(index, writes);
         return request("write", index, () -> writes.stream()
                 .map(write -> answer.apply(write).orElseGet(() -> write(index, write)))
                 .toList());
@@ -347,9 +396,9 @@ final class FakeDocuments implements DocumentsApi {
         StoredDocument old = shard.now.get(write.key().id());
         long seqNo = old == null ? -1 : old.seqNo();
         switch (write) {
-            case DocumentWrite.Put put -> store(shard, put.key(), put.source());
-            case DocumentWrite.Create create when old == null -> store(shard, create.key(), create.source());
-            case DocumentWrite.Replace other when other.seqNo() == seqNo -> store(shard, other.key(), other.source());
+            case DocumentWrite.Put put -> put(index, put.key(), put.source().text());
+            case DocumentWrite.Versioned(var key, var source, long version)
+            when versionIn(shard, key).orElse(-1) < version -> put(index, key, rebuilds.apply(source.text()), version);
             case DocumentWrite.Delete delete when delete.seqNo() == seqNo -> delete(index, delete.key());
             default -> {
                 return new WriteResult(Effect.CONFLICT, "");

@@ -1,5 +1,7 @@
 package dev.shardwright.migration.documents.worker;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.Arrays;
 import static dev.shardwright.migration.documents.worker.FakeDocuments.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,16 +29,36 @@ import java.util.stream.IntStream;
 final class FakeJob implements AutoCloseable {
     static final String FROM = "orders";
     static final String TO = "copy";
-    private static final String CONTROL = "control";
-    private static final Pauses SHORT = time -> Thread.sleep(time.dividedBy(100));
+    static final String CONTROL = "control";
 
     final FakeDocuments source = new FakeDocuments();
     final FakeDocuments target = new FakeDocuments();
     final List<String> log = new CopyOnWriteArrayList<>();
     boolean tracksChanges = true;
 
+    /** The clock of each thread of a pod. Only a test moves it, so the speed of the machine changes nothing. */
+    private final ThreadLocal<Duration> clock = ThreadLocal.withInitial(() -> Duration.ZERO);
+
+    private final Pauses pauses = new Pauses() {
+        @Override
+        public void sleep(Duration time) throws InterruptedException {
+            Thread.sleep(time.dividedBy(100));
+            if (holdsPolls && Arrays.asList(pods).contains(Thread.currentThread())) {
+                pollsAreHeld.countDown();
+                new CountDownLatch(1).await();
+            }
+        }
+
+        @Override
+        public long nanoTime() {
+            return clock.get().toNanos();
+        }
+    };
+
     private final Thread[] pods;
     private final Map<String, Histories> histories = new HashMap<>();
+    private final CountDownLatch pollsAreHeld = new CountDownLatch(1);
+    private volatile boolean holdsPolls;
     private int order;
 
     FakeJob(int pods, int sourceShards, int targetShards) {
@@ -48,10 +70,10 @@ final class FakeJob implements AutoCloseable {
     }
 
     private void start(int pod) {
-        ReadRate rate = new ReadRate(System::nanoTime, SHORT);
+        ReadRate rate = new ReadRate(System::nanoTime, pauses);
         Share share = new Share(pod, pods.length);
         pods[pod] = Thread.ofPlatform()
-                .start(new CopyPod(() -> source, () -> target, CONTROL, share, rate, SHORT, log::add));
+                .start(new CopyPod(() -> source, () -> target, CONTROL, share, rate, pauses, log::add));
     }
 
     /** The pod makes no further request, and its successor knows only the control index. */
@@ -66,6 +88,17 @@ final class FakeJob implements AutoCloseable {
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> !pods[pod].isAlive());
+    }
+
+    /** From now on, the only pod does not look for a new order. */
+    void holdPolls() {
+        holdsPolls = true;
+        await().dontCatchUncaughtExceptions().until(() -> pollsAreHeld.getCount() == 0);
+    }
+
+    /** Lets the request of the calling thread take this long. */
+    void takes(Duration time) {
+        clock.set(clock.get().plus(time));
     }
 
     void fill(int documents) {
@@ -175,6 +208,7 @@ final class FakeJob implements AutoCloseable {
 
     void assertEqual() {
         assertThat(target.content(TO)).isEqualTo(source.content(FROM));
+        assertThat(target.versions(TO)).isEqualTo(source.versions(FROM));
     }
 
     @Override

@@ -1,0 +1,43 @@
+package dev.shardwright.base.elasticsearch.documents;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The fields of an index that hold vectors. The server can take their values out of a document, and build them again
+ * for an answer: rounded, and in one form of several that it accepts.
+ *
+ * @param byPath the mapping of each field, by its name with dots
+ */
+public record VectorFields(Map<String, JsonNode> byPath) {
+    static final String SPARSE = "sparse_vector";
+    private static final Set<String> TYPES = Set.of("dense_vector", SPARSE, "rank_vectors");
+
+    public static VectorFields of(JsonNode mappings) {
+        Map<String, JsonNode> found = new TreeMap<>();
+        collect("", mappings, found);
+        return new VectorFields(found);
+    }
+
+    private static void collect(String prefix, JsonNode object, Map<String, JsonNode> found) {
+        object.path("properties").forEachEntry((name, field) -> {
+            if (isVector(field.path("type").asText())) {
+                found.put(prefix + name, field);
+            }
+            collect(prefix + name + ".", field, found);
+        });
+    }
+
+    public static boolean isVector(String type) {
+        return TYPES.contains(type);
+    }
+
+    /** Whether both documents have the same values, except for what the server does to the vectors of these fields. */
+    public boolean haveSameContent(SourceBytes one, SourceBytes other) {
+        return SplitSource.of(one, this)
+                .flatMap(split -> SplitSource.of(other, this).map(split::hasContentOf))
+                .orElse(false);
+    }
+}
