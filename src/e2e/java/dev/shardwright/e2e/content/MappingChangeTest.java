@@ -151,6 +151,28 @@ class MappingChangeTest {
         awaitNoMigration();
     }
 
+    @Test
+    @DisplayName("documents keep their versions, and vectors that the server builds again are copied")
+    void versionsAndVectors() {
+        Elastic elastic = cluster.elastic();
+        String rest = "mappings: {properties: {v: {type: dense_vector, dims: 3}}}, aliases: {notes: {}}";
+        String write = "/notes/_doc/%s?version_type=external&version=%d";
+        String note = "{\"v\": [1, 1, 1]}";
+        change("notes", "notes-1: {" + rest + "}", "Applied");
+        elastic.send("PUT", write.formatted("late", 1000), note);
+        elastic.send("PUT", write.formatted("first", 0), note);
+        boolean returnsVectors = elastic.get("/notes/_source/late").has("v");
+
+        change("notes", "notes-2: {copyFrom: notes-1, settings: {number_of_shards: 2}, " + rest + "}", "Applied");
+
+        assertThat(holders("notes")).containsExactly("notes-2");
+        assertThat(elastic.get("/notes/_source/late").has("v")).isEqualTo(returnsVectors);
+        assertThat(elastic.refusal("PUT", write.formatted("late", 900), note)).contains("version_conflict");
+        elastic.send("PUT", write.formatted("first", 1), note);
+        assertThat(elastic.get("/notes/_settings").toString()).doesNotContain("gc_deletes");
+        awaitNoMigration();
+    }
+
     private static String next(int after) {
         return """
                 items-%d:

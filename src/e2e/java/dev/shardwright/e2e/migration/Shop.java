@@ -213,10 +213,10 @@ final class Shop {
         long count = cluster.count(index);
         Map<String, JsonNode> all = new TreeMap<>();
         for (JsonNode hit :
-                cluster.get("/" + index + "/_search?size=" + MOST_HITS).at("/hits/hits")) {
+                cluster.get("/" + index + "/_search?version=true&size=" + MOST_HITS).at("/hits/hits")) {
             all.put(
                     hit.path("_id").asText() + " with routing "
-                            + hit.path("_routing").asText(),
+                            + hit.path("_routing").asText() + " in version " + hit.path("_version"),
                     hit.get("_source"));
         }
         assertThat((long) all.size())
