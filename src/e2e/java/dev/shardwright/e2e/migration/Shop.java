@@ -212,8 +212,8 @@ final class Shop {
     private static Map<String, JsonNode> documents(Elastic cluster, String index) {
         long count = cluster.count(index);
         Map<String, JsonNode> all = new TreeMap<>();
-        for (JsonNode hit :
-                cluster.get("/" + index + "/_search?version=true&size=" + MOST_HITS).at("/hits/hits")) {
+        for (JsonNode hit : cluster.get("/" + index + "/_search?version=true&size=" + MOST_HITS)
+                .at("/hits/hits")) {
             all.put(
                     hit.path("_id").asText() + " with routing "
                             + hit.path("_routing").asText() + " in version " + hit.path("_version"),

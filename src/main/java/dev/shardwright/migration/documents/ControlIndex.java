@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.TargetCluster;
@@ -13,6 +12,7 @@ import dev.shardwright.migration.documents.plan.CopyLedger;
 import dev.shardwright.migration.documents.plan.LastSteps;
 import dev.shardwright.migration.documents.plan.LastSteps.BlockedAtStart;
 import dev.shardwright.migration.documents.plan.OrderProgress;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

@@ -39,7 +39,8 @@ record CopyObstacles(TargetCluster target, VectorRule vectors) {
                 refusalOfTarget(copy).ifPresent(obstacles::add);
             }
             if (view.use(copy) == TargetIndexRule.Use.Adopt) {
-                vectors.obstacle(copy.source(), target.require(api -> api.layoutApi().layout(copy.target())))
+                vectors.obstacle(copy.source(), target.require(api -> api.layoutApi()
+                                .layout(copy.target())))
                         .ifPresent(obstacles::add);
             }
         }

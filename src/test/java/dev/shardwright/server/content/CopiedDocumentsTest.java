@@ -1,11 +1,10 @@
 package dev.shardwright.server.content;
 
-import dev.shardwright.base.elasticsearch.ElasticVersion;
-import org.junit.jupiter.api.Assumptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
 import dev.shardwright.server.Site;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** After copyFrom, versions and vectors give the answers of the old index. */
@@ -66,7 +66,9 @@ class CopiedDocumentsTest {
         AtomicBoolean isChanged = new AtomicBoolean();
         site.beforeEachRequest(request -> {
             if (!isChanged.get()
-                    && elastic.exchange("GET", "/" + name + "-2/_doc/deleted", null).status() == 200) {
+                    && elastic.exchange("GET", "/" + name + "-2/_doc/deleted", null)
+                                    .status()
+                            == 200) {
                 isChanged.set(true);
                 assertThat(write(elastic, old, "same", 1000, "external_gte")).isEqualTo(200);
                 elastic.send("DELETE", "/" + old + "/_doc/deleted", null);
@@ -100,7 +102,8 @@ class CopiedDocumentsTest {
 
         assertThat(site.elastic().count(name)).isEqualTo(200);
         assertThat(site.elastic().get("/" + name + "/_source/0").has("v")).isEqualTo(wereReturned);
-        assertThat(setting(site.elastic(), name, "index.mapping.exclude_source_vectors").isMissingNode())
+        assertThat(setting(site.elastic(), name, "index.mapping.exclude_source_vectors")
+                        .isMissingNode())
                 .isTrue();
     }
 
@@ -133,7 +136,9 @@ class CopiedDocumentsTest {
         create(site, name, settings, fields);
         Random random = new Random(1);
         site.elastic().index(name, 200, i -> {
-            String vector = i == 0 ? "[1, 1, 1]" : Arrays.toString(random.doubles(3, -9, 9).toArray());
+            String vector = i == 0
+                    ? "[1, 1, 1]"
+                    : Arrays.toString(random.doubles(3, -9, 9).toArray());
             return DOCUMENT.formatted(vector, hasHalf ? ", \"half\": " + vector : "");
         });
         return fields;

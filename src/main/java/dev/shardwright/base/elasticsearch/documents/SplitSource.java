@@ -150,9 +150,13 @@ record SplitSource(SourceBytes rest, Map<String, Vector> vectors) {
         ByteBuffer bytes = ByteBuffer.wrap(
                 isHex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text));
         boolean isShort = bytes.capacity() == Short.BYTES * values.length;
-        require(hasBytes ? bytes.capacity() == values.length : isShort || bytes.capacity() == Float.BYTES * values.length);
+        require(
+                hasBytes
+                        ? bytes.capacity() == values.length
+                        : isShort || bytes.capacity() == Float.BYTES * values.length);
         for (int i = 0; i < values.length; i++) {
-            values[i] = hasBytes ? bytes.get() : Float.intBitsToFloat(isShort ? bytes.getShort() << 16 : bytes.getInt());
+            values[i] =
+                    hasBytes ? bytes.get() : Float.intBitsToFloat(isShort ? bytes.getShort() << 16 : bytes.getInt());
         }
         return values;
     }

@@ -1,9 +1,9 @@
 package dev.shardwright.base.elasticsearch.layout;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;

@@ -75,6 +75,7 @@ final class EqualIndices {
     }
 
     private static String id(CopyContext context, IndexCopy index) {
-        return IndexPair.prefixOf(index) + "-equal-with-versions-" + context.share().pod();
+        return IndexPair.prefixOf(index) + "-equal-with-versions-"
+                + context.share().pod();
     }
 }

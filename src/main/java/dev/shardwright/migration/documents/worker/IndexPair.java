@@ -54,7 +54,13 @@ final class IndexPair {
                 0,
                 context.pauses());
         gate = new LayoutGate(context, source, index);
-        sync = new DocumentSync(source, target, new TargetWriter(target, context, new WriteSize()), gate, new PageSize(context.workers(), context.rate()), context.tally());
+        sync = new DocumentSync(
+                source,
+                target,
+                new TargetWriter(target, context, new WriteSize()),
+                gate,
+                new PageSize(context.workers(), context.rate()),
+                context.tally());
         prefix = prefixOf(index);
         pod = context.share().pod();
     }

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents.worker;
 
-import java.util.function.Consumer;
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
 import dev.shardwright.base.elasticsearch.documents.DocumentsException;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 

@@ -35,7 +35,9 @@ record SourceShard(ShardReader reader, Ledger ledger, DocumentSync sync) {
                 blocks.keySet().forEach(block -> counts.put(block, Ledger.UNKNOWN));
                 ledger.writeCounts(from, counts);
                 Workers.inOrder(
-                        Batch.of(blocks, Batch.FOR_CONTENT), batch -> copy(batch, region, upTo, looksFirst), (batch, lines) -> {
+                        Batch.of(blocks, Batch.FOR_CONTENT),
+                        batch -> copy(batch, region, upTo, looksFirst),
+                        (batch, lines) -> {
                             counts.putAll(lines);
                             ledger.writeCounts(region.from(), counts);
                             reached.accept(Math.min(batch.end(), region.to()));

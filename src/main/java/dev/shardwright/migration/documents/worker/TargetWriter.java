@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents.worker;
 
-import java.util.function.IntConsumer;
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
 import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
 import dev.shardwright.base.elasticsearch.documents.StoredDocument;
@@ -12,6 +11,7 @@ import dev.shardwright.migration.documents.order.CopyReport.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Sends the writes to a copy. One that arrives late changes nothing while its document is there with the same or a higher

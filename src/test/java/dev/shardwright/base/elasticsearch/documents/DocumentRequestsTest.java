@@ -176,7 +176,8 @@ class DocumentRequestsTest {
     @ValueSource(ints = {408, 429, 504})
     void aWriteThatTakesTooLongAsksForASmallerOne(int status) {
         server.answers(status, "{}");
-        assertThat(failure(() -> api.write("i", List.of(new DocumentWrite.Put(KEY, source("{}"))))).why())
+        assertThat(failure(() -> api.write("i", List.of(new DocumentWrite.Put(KEY, source("{}")))))
+                        .why())
                 .isEqualTo(Cause.BUSY);
     }
 

@@ -53,7 +53,8 @@ class VectorRuleTest {
                 new NewIndexBody("new", json("{}"), json(hidden.formatted("w: {type: sparse_vector}")), json("{}"));
         IndexDefinition old = index(9060000, hidden.formatted("w: {type: flattened}"));
 
-        assertThat(VectorRule.obstacle(index(9060000, hidden.formatted("")), next)).isEmpty();
+        assertThat(VectorRule.obstacle(index(9060000, hidden.formatted("")), next))
+                .isEmpty();
         assertThat(VectorRule.obstacle(old, next).orElseThrow()).contains("returns a.w", SETTING);
 
         next.settings().put(SETTING, "true");

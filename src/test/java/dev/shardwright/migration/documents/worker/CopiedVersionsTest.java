@@ -4,7 +4,6 @@ import static dev.shardwright.migration.documents.worker.FakeDocuments.key;
 import static dev.shardwright.migration.documents.worker.FakeJob.FROM;
 import static dev.shardwright.migration.documents.worker.FakeJob.TO;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.awaitility.Awaitility.await;
 
 import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
@@ -184,7 +183,8 @@ class CopiedVersionsTest {
         job.order(Task.Compare);
 
         await().dontCatchUncaughtExceptions()
-                .until(() -> job.log.contains("Order 1 is left.") || !job.target.content(TO).isEmpty());
+                .until(() -> job.log.contains("Order 1 is left.")
+                        || !job.target.content(TO).isEmpty());
         assertThat(job.target.content(TO)).isEmpty();
     }
 }

@@ -1,7 +1,5 @@
 package dev.shardwright.migration.documents.worker;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.Arrays;
 import static dev.shardwright.migration.documents.worker.FakeDocuments.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -16,10 +14,12 @@ import dev.shardwright.migration.documents.order.Histories;
 import dev.shardwright.migration.documents.order.LayoutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
