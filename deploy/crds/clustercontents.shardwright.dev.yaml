@@ -210,7 +210,9 @@ spec:
                     \ settings, mappings and aliases. An index is created once. Later\
                     \ the operator only adds fields and aliases, and sets dynamic\
                     \ settings. With copyFrom: <old index>, it gets the documents\
-                    \ of that index, and then its aliases."
+                    \ of that index, and then its aliases. The copy waits while the\
+                    \ old index has an entry that this one lacks, unless the list\
+                    \ drop has its path."
                   type: object
                   additionalProperties:
                     type: object

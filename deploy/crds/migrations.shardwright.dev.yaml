@@ -239,7 +239,8 @@ spec:
                       minLength: 1
                       type: string
                     definition:
-                      description: "Its settings, mappings and aliases, as JSON."
+                      description: "Its settings, mappings and aliases, and the list\
+                        \ drop, as JSON."
                       maxLength: 2000000
                       minLength: 2
                       type: string

@@ -200,8 +200,14 @@ rules:
       - {field: indices.NAME.aliases.NAME, is: [added], if: "oldSelf.indices.exists(i, edit.key in oldSelf.indices[i].aliases)"}
   - notJudged: "an index that exists cannot get this change. Rename this entry to NEXT_NAME, and add copyFrom: OWN_NAME to it: docs/change-a-mapping.md"
     edits:
-      - {field: indices.NAME.mappings.properties.*.type, if: type(edit.old) == string && type(edit.value) == string}
-      - {field: indices.NAME.mappings.properties.*.(analyzer|normalizer), if: type(edit.value) == string}
+      - field: indices.NAME.mappings.properties.*.(type|index|doc_values|store|format|dims|similarity|element_type|scaling_factor|term_vector)
+        if: string(edit.old) != string(edit.value) && edit.value != 'passthrough' && edit.old != 'passthrough'
+        # The path alternates between groups and names of fields, so a key inside a parameter does not count.
+        unless: &insideParameter >-
+          !edit.path.matches(r'^spec.indices\[[^\]]*\]\[mappings\](\[(properties|fields)\]\[[^\]]*\])+\[[a-z_]+\]$')
+      - field: indices.NAME.mappings.properties.*.(analyzer|normalizer)
+        if: type(edit.value) == string && (edit.value != 'default' || edit.old != null)
+        unless: *insideParameter
       - {field: "indices.NAME.settings.(index.)?number_of_shards", if: string(edit.old) != string(edit.value)}
       - {field: "indices.NAME.settings.(index.)?analysis(.*)?", unless: edit.value == null}
   - notJudged: it can decide when indices are deleted

@@ -33,6 +33,12 @@ record ContentReader(TargetCluster cluster) {
                 new Observed(Map.of(), Map.of(), Observed.Indices.none(copies), Map.of(), fileRoles));
     }
 
+    /** Whether an index, an alias or a data stream has this name. */
+    boolean isIndexName(String name) {
+        return !cluster.require(api -> api.contentApi().indices(List.of(name))).isEmpty()
+                || !cluster.require(api -> api.contentApi().indicesWith(List.of(name))).isEmpty();
+    }
+
     private static Stream<ObjectId> ids(Declared declared, ContentRecord record) {
         return Stream.concat(declared.bodies().keySet().stream(), record.ids().stream())
                 .distinct();

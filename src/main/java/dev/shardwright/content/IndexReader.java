@@ -66,13 +66,20 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         Map<String, AliasedIndex> aliased = byName(List.copyOf(open), ContentApi::indicesWith);
         aliased.forEach((name, index) -> options.computeIfAbsent(name, unread -> withUnknownOptions(index)));
         options.putAll(byName(marked(existing), ContentApi::aliasesOf));
+        Map<String, String> writes = writes(open, options, existing);
+        // The edit that copies the present index of an alias needs its definition.
+        existing.putAll(byName(
+                writes.keySet().stream()
+                        .filter(name -> options.containsKey(name) && !existing.containsKey(name))
+                        .toList(),
+                ContentApi::indices));
         return new Observed.Indices(
                 existing,
                 options,
                 aliased,
                 undecided.isEmpty() ? Map.of() : require(ContentApi::deletedIndices),
                 otherNames(undecided, existing),
-                writes(open, options, existing),
+                writes,
                 copies);
     }
 

@@ -127,7 +127,8 @@ final class AliasCutover implements CutoverSteps {
             indices.searches().begin();
             keepOldDocuments(indices);
         }
-        if (reopensAfterChange()) {
+        if (reopensAfterChange()
+                || reopens(MigrationReason.CannotCopy, context.documents().lackingEntries())) {
             return;
         }
         // This write is refused if the Migration was deleted in the meantime.

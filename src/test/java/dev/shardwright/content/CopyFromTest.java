@@ -180,6 +180,8 @@ class CopyFromTest {
             goods-2: {copyFrom: goods-2}                             | InvalidSpec | leads back to this index
             goods-2: {copyFrom: 'goods-*'}                           | InvalidSpec | copyFrom is not valid
             goods-2: {copyFrom: [goods-1]}                           | InvalidSpec | the name of one index
+            goods-2: {copyFrom: goods-1, drop: price}                | InvalidSpec | drop must be a list of paths
+            goods-2: {copyFrom: goods-1, drop: [price]}              | InvalidSpec | drop must be a list of paths
             goods-2: {copyFrom: goods-1, mapping: {}}                | InvalidSpec | move or remove mapping
             """)
     void mistakeChangesNothing(String spec, String reason, String message) {
@@ -442,6 +444,74 @@ class CopyFromTest {
                   mappings: {properties: {price: {type: long}, sku: {type: keyword}}}
                   aliases: {goods: {}}
                 """));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app-000001, app-000002, app-000001-2",
+        "app-000002, app-000001, app-000003",
+        "app-1, app-2, app-3",
+        "app, app-2, app-3"
+    })
+    void printedNameIsFreeAndNotThatOfTheNextRollover(String old, String other, String free) {
+        declare(OLD.replace("goods-1", old).replace("goods:", "events:"));
+        world.content.indices.put(other, new FakeContent.Index());
+
+        declare(OLD.replace("goods-1", old).replace("goods:", "events:").replace("keyword", "long"));
+        assertThat(printedEdit().fieldNames()).toIterable().containsExactly(free);
+
+        pasteEdit();
+        assertThat(world.problems()).containsExactly("Copying indices/" + free);
+    }
+
+    private JsonNode printedEdit() {
+        return FakeContent.json(world.status().problems().getFirst().edit());
+    }
+
+    private void pasteEdit() {
+        world.edit("indices:\n" + world.status().problems().getFirst().edit().indent(2))
+                .settle();
+    }
+
+    @Test
+    void editForACopyThatHasStoppedKeepsWhatIsDropped() {
+        declare(NEW.replace("aliases:", "drop: [settings.index.final_pipeline], aliases:"));
+        assertThat(copies().getFirst().getSpec().newIndex().definition()).contains("settings.index.final_pipeline");
+        beginCopy();
+        index("goods-1").set("index.final_pipeline", "old");
+        index("goods-1").set("index.default_pipeline", "clean");
+        report("""
+                phase: Waiting
+                conditions: [{type: Succeeded, status: Unknown, reason: CannotCopy}, {type: Stalled, status: 'True'}]""");
+
+        world.settle();
+
+        assertThat(printedEdit().at("/goods-2/drop")).isEqualTo(FakeContent.json("drop: [settings.index.final_pipeline]").get("drop"));
+        assertThat(printedEdit().at("/goods-2/settings").fieldNames())
+                .toIterable()
+                .containsExactly("index.default_pipeline", "index.number_of_shards");
+    }
+
+    @Test
+    void wayBackDropsWhatOnlyTheLaterIndexHas() {
+        copyAndSwitch();
+        index("goods-2").set("index.default_pipeline", "clean");
+        index("goods-2").mappings.withObject("/properties/sku").put("type", "keyword");
+
+        declare(OLD);
+
+        assertThat(printedEdit().at("/goods-3/drop").valueStream().map(JsonNode::asText))
+                .containsExactly("settings.index.default_pipeline");
+        assertThat(printedEdit().at("/goods-3/mappings/properties"))
+                .isEqualTo(FakeContent.json("{price: {type: keyword}, sku: {type: keyword}}"));
+    }
+
+    @Test
+    void newClusterIgnoresWhatIsDropped() {
+        ContentWorld staging = new ContentWorld(indices(NEW.replace("aliases:", "drop: [mappings._meta], aliases:")));
+
+        assertThat(staging.settle()).containsExactly("create goods-2");
+        assertThat(staging.state()).startsWith("Ready=True Applied");
     }
 
     /** The application fills its indices itself. */

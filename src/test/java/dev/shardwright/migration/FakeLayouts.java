@@ -156,10 +156,10 @@ final class FakeLayouts implements LayoutApi {
     }
 
     @Override
-    public Reply<Outcome<Done>> tryIndex(ObjectNode body) {
+    public Reply<Outcome<JsonNode>> tryIndex(ObjectNode body) {
         return body.toString().contains("knn_vector")
                 ? refused(400, "mapper_parsing_exception", "No handler for type [knn_vector] declared on field [v]")
-                : accepted(new Done());
+                : accepted(body.deepCopy());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.shardwright.migration;
 
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -42,6 +44,7 @@ class IndexReplacementTest {
                 "goods-1",
                 new NewIndex("shop", "goods-2", FakeContent.json(definition).toString()));
         old = world.add("goods-1");
+        old.settings.keySet().removeAll(Application.SETTINGS.keySet());
         old.aliases.putAll(Map.of("goods", true, "search", false));
         world.sourceLayouts.mappingsOf(old).setAll(FakeContent.json("properties: {price: {type: keyword}}"));
         startShards();
@@ -119,7 +122,9 @@ class IndexReplacementTest {
 
     @Test
     void allAliasesMoveAndTheOldIndexStaysHiddenAndBlocked() {
-        declare(1, DEFINITION).run(60);
+        declare(1, DEFINITION.replace("aliases:", "drop: [settings.index.lifecycle], aliases:"));
+        old.settings.put(Application.POLICY, "month");
+        world.run(60);
 
         assertSwitched();
         assertThat(index("goods-2").aliases).isEqualTo(Map.of("goods", true, "search", false));
@@ -296,7 +301,9 @@ class IndexReplacementTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {mappings: {properties: {v: {type: knn_vector}}, dynamic: true}} | refuses the definition of goods-2
-            {mappings: {properties: {name: {type: text}}}}                   | lacks these fields of goods-1: price. Declare them
+            {mappings: {properties: {name: {type: text}}}}                   | lacks these entries of goods-1: mappings.properties.price.
+            {mappings: {dynamic: false}}                                     | lacks these entries of goods-1: mappings.properties.price.
+            {mappings: {dynamic: true}}                                      | lacks these entries of goods-1: mappings.properties.price.
             {mappings: {dynamic: true, _source: {enabled: false}}}           | could not be compared
             {settings: {mode: logsdb}, mappings: {dynamic: true}}            | with logsdb, set
             {settings: {max_result_window: knn_vector}}                      | refuses the definition of goods-2
@@ -324,15 +331,102 @@ class IndexReplacementTest {
                         room -> assertThat(room).contains("below the low disk watermark"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "index.default_pipeline, index.default_pipeline",
+        "index.final_pipeline, index.final_pipeline",
+        "index.analysis.analyzer.default.tokenizer, index.analysis.analyzer.default",
+        "index.query.default_field, index.query.default_field"
+    })
+    void settingOfTheOldIndexStopsTheCopyUntilItIsDropped(String setting, String entry) {
+        declare(1, DEFINITION);
+        old.settings.put(setting, "x");
+        assertThat(world.run(60).result()).startsWith("Unknown CannotCopy").contains("goods-1: settings." + entry + ".");
+        assertThat(index("goods-2")).isNull();
+
+        declare(1, DEFINITION.replace("aliases:", "drop: [settings." + entry + "], aliases:"));
+        old.settings.put(setting, "x");
+        world.run(60);
+        assertSwitched();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | {price: {type: keyword, fields: {words: {type: text}}}} | mappings.properties.price.fields.words
+            true  | {price: {type: keyword, fields: {words: {type: text}}}} | mappings.properties.price.fields.words
+            true  | {place: {type: geo_point}}                              | mappings.properties.place
+            true  | {}                                                      | settings.index.final_pipeline
+            """)
+    void entryThatTheOldIndexGetsDuringTheCopyStopsTheSwitch(boolean duringBlock, String fields, String entry) {
+        declare(1, DEFINITION).afterOrder = order -> {
+            if (old.isBlocked() == duringBlock) {
+                world.sourceLayouts.mappingsOf(old).withObject("/properties").setAll((ObjectNode)
+                        FakeContent.json(fields));
+                old.settings.put(fields.equals("{}") ? "index.final_pipeline" : "index.number_of_replicas", "0");
+            }
+        };
+
+        assertThat(world.run(120).result()).startsWith("Unknown CannotCopy").contains(entry);
+        assertAsBefore();
+    }
+
+    /** The first document of the copy could give such a field another type. */
     @Test
-    void fieldsAndAnalyzersThatAreLeftOutOnPurposeAreOnlyNamed() {
-        declare(1, "{mappings: {dynamic: false}}");
-        old.settings.put("index.analysis.analyzer.folded.tokenizer", "standard");
+    void copyGetsTheDynamicFieldsOfTheOldIndexBeforeItsDocuments() {
+        declare(1, DEFINITION);
+        ObjectNode fields = world.sourceLayouts.mappingsOf(old).withObject("/properties");
+        fields.putObject("weight").put("type", "float");
+        Set<String> copies = new HashSet<>();
+        world.afterOrder = order -> {
+            copies.add(index("goods-2").uuid);
+            assertThat(world.sourceLayouts.mappingsOf(index("goods-2")).at("/properties/weight"))
+                    .isEqualTo(fields.get("weight"));
+            fields.putObject("sold").put("type", "boolean");
+        };
         world.run(60);
 
         assertSwitched();
-        assertThat(String.join("\n", world.status().checks().remarks()))
-                .contains("fields of goods-1: price", "index.analysis.analyzer.folded,");
+        assertThat(copies).hasSize(1);
+        assertThat(world.sourceLayouts.mappingsOf(index("goods-2")).get("properties"))
+                .isEqualTo(FakeContent.json("{price: {type: long}, weight: {type: float}, sold: {type: boolean}}"));
+    }
+
+    @Test
+    void privateSettingsOfASimulatedTemplateAreNotSent() {
+        declare(1, DEFINITION).sourceLayouts.ofTemplates = FakeContent.json("""
+                settings:
+                  index:
+                    mode: logsdb
+                    logsdb: {sort_on_host_name: 'true', add_host_name_field: 'true'}
+                    mapping: {source.mode: STORED, pattern_text.disable_templating: 'true'}
+                """);
+        world.run(60);
+
+        assertSwitched();
+        assertThat(index("goods-2").settings.keySet())
+                .contains("index.mode")
+                .noneMatch(key -> key.contains("logsdb") || key.contains("pattern_text"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8521000, true", "8524000, false", "9039001, false"})
+    void semanticTextIsRefusedOnlyInItsEarlyFormat(String created, boolean isRefused) {
+        declare(1, DEFINITION.replace("long", "semantic_text"));
+        old.settings.put("index.version.created", created);
+        world.sourceLayouts.mappingsOf(old).withObject("/properties/price").put("type", "semantic_text");
+
+        assertThat(world.run(60).result()).contains(isRefused ? "embeddings of price" : "Switched");
+        assertThat(world.status().checks().remarks()).singleElement().asString().contains("runs inference again");
+    }
+
+    @Test
+    void copyOfAnIndexThatHasRolledOverWaitsForNoRollover() {
+        declare(1, DEFINITION);
+        old.settings.put(PolicyState.ROLLED_OVER, "true");
+        world.run(60);
+
+        assertSwitched();
+        assertThat(index("goods-2").settings).containsEntry(PolicyState.ROLLED_OVER, "true");
     }
 
     @Test

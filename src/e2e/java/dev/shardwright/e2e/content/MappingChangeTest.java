@@ -193,13 +193,14 @@ class MappingChangeTest {
                 "{\"type\": \"fs\", \"settings\": {\"location\": \"" + SharedFolder.PATH + "/middle\"}}");
         // With several shards, a search can lose some of them when the index is deleted.
         elastic.send("PUT", "/stock", """
-                {"settings": {"number_of_shards": 3}, "mappings": {"properties": {"price": {"type": "keyword"}}}}""");
+                {"settings": {"number_of_shards": 3}, "mappings": {"properties": {
+                  "price": {"type": "keyword"}, "name": {"type": "text", "analyzer": "simple"}}}}""");
         elastic.index(
                 "stock", 20, id -> "{\"kind\": \"stable\", \"name\": \"Red Chair\", \"price\": %d}".formatted(id));
         String lacking = "stock-2: {copyFrom: stock, mappings: {properties: {price: {type: long}}}}";
         ContentFinding problem =
                 change("stock", lacking, "CannotCopy").problems().getFirst();
-        assertThat(problem.message()).contains("has no alias", "lacks these fields of stock: kind, kind.keyword, name");
+        assertThat(problem.message()).contains("has no alias", "lacks these entries of stock: mappings.properties.name");
 
         // The refused document holds the copy while the snapshot is taken and restored.
         elastic.send("PUT", "/stock/_doc/odd", "{\"price\": \"on request\"}");

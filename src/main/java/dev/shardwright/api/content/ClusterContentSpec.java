@@ -100,7 +100,8 @@ public record ClusterContentSpec(
         @JsonPropertyDescription(
                 "Indices by name, each with the body of PUT <name>: settings, mappings and aliases. An index is "
                         + "created once. Later the operator only adds fields and aliases, and sets dynamic settings. With "
-                        + "copyFrom: <old index>, it gets the documents of that index, and then its aliases.")
+                        + "copyFrom: <old index>, it gets the documents of that index, and then its aliases. The copy "
+                        + "waits while the old index has an entry that this one lacks, unless the list drop has its path.")
         Map<String, Object> indices,
 
         @Reported

@@ -138,8 +138,8 @@ public enum ContentReason implements ExplainedReason {
     NotCopied(
             Never,
             "warning",
-            "an index with `copyFrom` lacks fields, analyzers or settings of the old one, or the cluster has no such index",
-            "declare what the application needs, or correct `copyFrom`"),
+            "the cluster has no index with the name in `copyFrom`, or the copy computes the embeddings of `semantic_text` again",
+            "correct `copyFrom` if the name is wrong"),
     LeftAlone(
             Never,
             "warning",

@@ -18,5 +18,5 @@ public record NewIndex(
 
         @Required
         @Size(min = 2, max = 2_000_000)
-        @JsonPropertyDescription("Its settings, mappings and aliases, as JSON.")
+        @JsonPropertyDescription("Its settings, mappings and aliases, and the list drop, as JSON.")
         String definition) {}

@@ -224,11 +224,12 @@ record AliasReturnRule(AliasHolders holders) {
                         ContentReason.ReindexNeeded,
                         "%s. To go back with all documents, declare %s with copyFrom: %s and the definition of this index in its place"
                                 .formatted(why, next, holder))
-                .withEdit(NewIndexEdit.of(
+                .withEdit(NewIndexEdit.returning(
                         next,
                         holder,
                         body,
-                        Optional.ofNullable(holders.indices().existing().get(id.name()))));
+                        Optional.ofNullable(holders.indices().existing().get(id.name())),
+                        Optional.ofNullable(holders.indices().existing().get(holder))));
     }
 
     private static String freeName(String index, AliasHolders holders) {

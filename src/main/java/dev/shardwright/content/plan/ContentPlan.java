@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContentSpec.DeletionPolicy;
 import dev.shardwright.api.content.ContentReason;
@@ -71,14 +72,19 @@ public record ContentPlan(
                 record);
     }
 
-    /** This plan with the edit that declares a new index for each problem that needs one. */
-    public ContentPlan withEdits(Declared declared, Observed observed) {
+    /**
+     * This plan with the edit that declares a new index for each problem that needs one.
+     *
+     * @param exists whether the cluster has an index, an alias or a data stream of a name
+     */
+    public ContentPlan withEdits(Declared declared, Observed observed, Predicate<String> exists) {
         List<ObjectFinding> all = problems.stream()
                 .map(problem -> problem.reason() == ContentReason.NeedsNewIndex
                         ? NewIndexEdit.addedTo(
                                 problem,
                                 declared.bodies().get(problem.id()),
-                                observed.indices().existing().get(problem.id().name()))
+                                Optional.ofNullable(observed.indices().existing().get(problem.id().name())),
+                                name -> declared.has(Section.Indices.named(name)) || exists.test(name))
                         : problem)
                 .toList();
         return new ContentPlan(changes, all, warnings, record);

@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
@@ -28,6 +29,7 @@ public final class ContentSpecRule {
     private static final int LONGEST_NAME = 255;
 
     private static final Pattern ONE_OBJECT = Pattern.compile("(?![-_+<]|\\.{1,2}$)[^*,\\p{Cntrl}]+");
+    private static final Pattern DROPPED = Pattern.compile("(mappings|settings|roles)([.].+)?");
     private static final Pattern ONE_INDEX = Pattern.compile("(?![-_+.])[^*,\\\\/?\"<>|#: \\p{Cntrl}]+");
 
     private static final String ALLOCATION = ClusterSettings.PREFIX;
@@ -141,12 +143,18 @@ public final class ContentSpecRule {
                 .propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(key ->
-                        !Set.of(CopyFrom.KEY, "settings", "mappings", "aliases").contains(key))
-                .map(key -> "an index has only copyFrom, settings, mappings and aliases: move or remove " + key)
+                        !Set.of(CopyFrom.KEY, IndexEntries.DROP, "settings", "mappings", "aliases").contains(key))
+                .map(key -> "an index has only copyFrom, drop, settings, mappings and aliases: move or remove " + key)
                 .findFirst());
     }
 
     private static Optional<String> invalidIndex(JsonNode body) {
+        JsonNode drop = body.path(IndexEntries.DROP);
+        if (body.hasNonNull(IndexEntries.DROP)
+                && !(drop.isArray() && drop.valueStream().allMatch(path -> DROPPED.matcher(path.asText()).matches()))) {
+            return Optional.of("drop must be a list of paths that begin with mappings, settings or roles, such as"
+                    + " [mappings.properties.price, settings.index.default_pipeline]");
+        }
         for (Map.Entry<String, JsonNode> alias : body.path("aliases").properties()) {
             Optional<String> ofName = invalidIndexName("the alias " + alias.getKey(), alias.getKey());
             if (ofName.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
@@ -25,9 +26,9 @@ public final class CopyFrom {
         return declared.values().stream().flatMap(body -> of(body).stream()).collect(Collectors.toSet());
     }
 
-    /** A copy of the body without copyFrom, as Elasticsearch gets it. */
+    /** A copy of the body without copyFrom and drop, as Elasticsearch gets it. */
     static ObjectNode removedFrom(JsonNode body) {
-        return body.<ObjectNode>deepCopy().without(KEY);
+        return body.<ObjectNode>deepCopy().without(List.of(KEY, IndexEntries.DROP));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.shardwright.content.plan;
 
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ClusterContent;
@@ -135,6 +136,9 @@ public record CopyMigrations(ClusterContent content, Declared declared, OwnerRul
     private Migration migration(String index, String source, JsonNode body) {
         ClusterContentSpec spec = content.getSpec();
         ObjectNode definition = OwnerMark.on(Section.Indices, CopyFrom.removedFrom(body), owners.owner());
+        if (body.hasNonNull(IndexEntries.DROP)) {
+            definition.set(IndexEntries.DROP, body.get(IndexEntries.DROP));
+        }
         body.path("aliases").properties().forEach(alias -> definition
                 .withObjectProperty("aliases")
                 .set(alias.getKey(), AliasDefinition.of(alias.getValue())));

@@ -8,7 +8,6 @@ import dev.shardwright.api.snapshot.Cutover;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
-import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -55,21 +54,21 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
                 : status.checks().obstacles();
         boolean isStalled = Conditions.isTrue(copy, "Stalled");
         if (!obstacles.isEmpty() && (isStalled || copy.getSpec().onlyChecks())) {
-            StoredIndex old = indices.existing().get(source);
             return cannotCopy(Message.join(
                                     " ",
                                     obstacles.stream()
                                             .map(text -> Message.quoting(text, copy))
                                             .toList())
                             .withCause(ShortText::clause))
-                    .withEdit(NewIndexEdit.of(id.name(), source, body, Optional.ofNullable(old)));
+                    .withEdit(edit());
         }
         if (MigrationReason.BlockTooLong.isOf(result)) {
             return cannotCopy(longerBlock(copy));
         }
         if (isStalled) {
-            return cannotCopy(
+            ObjectFinding problem = cannotCopy(
                     Message.of(result).withCause(cause -> ShortText.clause(cause) + " (Migration " + name + ")"));
+            return MigrationReason.CannotCopy.isOf(result) ? problem.withEdit(edit()) : problem;
         }
         if (ConnectionReason.Unauthorized.isOf(result)) {
             return copying("waiting until the nodes have loaded the roles that the operator needs for it");
@@ -98,6 +97,11 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
                         "merge",
                         "-p",
                         "{\"spec\":{\"copyJob\":{\"maxBlockSeconds\":" + longer + "}}}"));
+    }
+
+    private String edit() {
+        return NewIndexEdit.completing(
+                id.name(), source, body, Optional.ofNullable(indices.existing().get(source)));
     }
 
     private ObjectFinding copying(String step) {

@@ -1,21 +1,22 @@
 package dev.shardwright.content.plan;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.function.Predicate;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
-import dev.shardwright.base.elasticsearch.index.PolicyState;
-import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
-import dev.shardwright.content.plan.objects.OwnerMark;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The entry of spec.indices that copies an index to a new one, with the whole definition, as YAML. */
@@ -25,52 +26,68 @@ final class NewIndexEdit {
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
             .build();
 
-    /** The settings that the new index does not get: the state of one index, and settings that follow from others. */
-    private static final Set<String> LEFT_OUT = Set.of(StoredIndex.ROUTING_SHARDS, PolicyState.ROLLED_OVER);
-
     private NewIndexEdit() {}
 
+    /** The entry for a declared copy that has stopped: with all that its source has, unless it is dropped. */
+    static String completing(String name, String source, JsonNode declared, Optional<StoredIndex> old) {
+        List<String> dropped = IndexEntries.dropped(declared);
+        return of(name, source, declared, entries(old, dropped).addedTo(declared), old, dropped);
+    }
+
     /**
-     * The entry for the index {@code name} that is copied from {@code source}.
-     *
-     * @param declared wins over what the index has
-     * @param stored an index whose other settings and fields the new one gets
+     * The entry that goes back to the definition of an earlier index. It keeps the fields that only the source has,
+     * because documents have them, and drops its other entries.
      */
-    static String of(String name, String source, JsonNode declared, Optional<StoredIndex> stored) {
+    static String returning(
+            String name, String source, JsonNode declared, Optional<StoredIndex> earlier, Optional<StoredIndex> old) {
+        ObjectNode body = entries(earlier, List.of()).addedTo(declared);
+        return of(name, source, declared, entries(old, List.of()).fieldsAddedTo(body), old, List.of());
+    }
+
+    /** A problem that only a new index can solve, with the edit that declares it. */
+    static ObjectFinding addedTo(
+            ObjectFinding problem, JsonNode declared, Optional<StoredIndex> index, Predicate<String> isTaken) {
+        String old = problem.id().name();
+        return problem.withEdit(
+                completing(IndexBodies.freeNameAfter(old, isTaken), old, CopyFrom.removedFrom(declared), index));
+    }
+
+    private static IndexEntries entries(Optional<StoredIndex> index, List<String> dropped) {
+        ObjectNode settings = Bodies.empty();
+        index.ifPresent(stored -> settings.setAll(stored.settings()));
+        ObjectNode mappings = index.map(StoredIndex::mappings).orElse(null) instanceof ObjectNode stored
+                ? stored
+                : Bodies.empty();
+        return IndexEntries.of(new IndexDefinition("", "", 0, mappings, settings, Bodies.empty()), dropped);
+    }
+
+    /** What the body still lacks of the old index is dropped: a null has removed it, or the new type cannot have it. */
+    private static String of(
+            String name,
+            String source,
+            JsonNode declared,
+            ObjectNode body,
+            Optional<StoredIndex> old,
+            List<String> dropped) {
         ObjectNode entry = Bodies.empty().put(CopyFrom.KEY, source);
+        ArrayNode drop = entry.putArray(IndexEntries.DROP);
         ObjectNode settings = entry.putObject("settings");
-        stored.ifPresent(index -> new TreeMap<>(index.settings()).forEach(settings::set));
-        if (settings.has(CopyMarkers.COPY_TO)) {
-            settings.remove(CopyMarkers.HIDDEN);
-        }
-        settings.properties()
-                .removeIf(setting -> IndexBodies.isOfOneIndex(setting.getKey()) || LEFT_OUT.contains(setting.getKey()));
-        settings.setAll(Bodies.indexSettings(declared.path("settings")));
+        new TreeMap<>(Bodies.indexSettings(body.path("settings"))).forEach(settings::set);
         settings.properties().removeIf(setting -> setting.getValue().isNull());
-        ObjectNode mappings = IndexBodies.overStored(
-                stored.map(StoredIndex::mappings).orElse(Bodies.empty()), declared.path("mappings"));
-        if (mappings.get("_meta") instanceof ObjectNode meta
-                && meta.remove(List.of(OwnerMark.KEY, CopyMarkers.EARLIER)).isEmpty()) {
-            mappings.remove("_meta");
-        }
-        entry.set("mappings", mappings);
+        entry.set("mappings", MappingRule.withoutRemovals(body.path("mappings")));
+        dropped.forEach(drop::add);
+        entries(old, dropped).lackingIn(entry, MissingNode.getInstance()).forEach(drop::add);
         entry.set(
                 "aliases",
                 declared.path("aliases").isEmpty()
                         ? Bodies.empty().set(source, Bodies.empty())
                         : declared.get("aliases"));
         entry.properties()
-                .removeIf(part -> part.getValue().isObject() && part.getValue().isEmpty());
+                .removeIf(part -> part.getValue().isContainerNode() && part.getValue().isEmpty());
         try {
             return YAML.writeValueAsString(Map.of(name, entry));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree can always be written", e);
         }
-    }
-
-    /** A problem that only a new index can solve, with the edit that declares it. */
-    static ObjectFinding addedTo(ObjectFinding problem, JsonNode declared, StoredIndex index) {
-        String old = problem.id().name();
-        return problem.withEdit(of(IndexBodies.nameAfter(old), old, declared, Optional.ofNullable(index)));
     }
 }

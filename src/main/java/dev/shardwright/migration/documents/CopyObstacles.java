@@ -1,7 +1,7 @@
 package dev.shardwright.migration.documents;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.migration.documents.plan.TargetIndexRule;
@@ -48,7 +48,7 @@ record CopyObstacles(TargetCluster target, VectorRule vectors) {
     }
 
     private Optional<String> refusalOfTarget(WantedCopy copy) {
-        if (target.ask(api -> api.layoutApi().tryIndex(copy.body())) instanceof Outcome.Refused<Done>(var why)) {
+        if (target.ask(api -> api.layoutApi().tryIndex(copy.body())) instanceof Outcome.Refused<JsonNode>(var why)) {
             return Optional.of(
                     TargetRefusal.describe(copy.target(), copy.translation().mappings(), why));
         }

@@ -120,17 +120,8 @@ public final class DocumentCopy {
                                     ? ": stop their writers before the copy"
                                     : ". They are copied once, while writes are blocked: spec.cutover.maxBlockSeconds must allow for that"));
         }
-        List<String> inferred = copies.stream()
-                .filter(copy ->
-                        copy.translation().mappings().findValuesAsText("type").contains("semantic_text"))
-                .map(WantedCopy::name)
-                .toList();
-        if (!inferred.isEmpty()) {
-            remarks.add(
-                    "the target runs inference again for each document with a semantic_text field, which can be slow"
-                            + " and cost money: " + ShortList.of(inferred)
-                            + ". The method Snapshots keeps the embeddings");
-        }
+        WantedCopy.aboutInference(copies)
+                .ifPresent(remark -> remarks.add(remark + ". The method Snapshots keeps the embeddings"));
         Findings ofState = handOver().check(copies);
         obstacles.addAll(ofState.obstacles());
         remarks.addAll(ofState.remarks());
@@ -248,6 +239,12 @@ public final class DocumentCopy {
         CopyLedger prepared = new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view())
                 .prepare(copies, wanted.followSource());
         new Tombstones(control, prepared.equals(view.ledger()) ? view : view()).shorten();
+        if (!wanted.followSource()) {
+            NewIndexCheck check = new NewIndexCheck(target, wanted);
+            refuse(copies.stream()
+                    .flatMap(copy -> check.beforeRound(copy.source()).stream())
+                    .toList());
+        }
         if (task == CopyOrder.Task.Compare) {
             handOver().noteWriteBlocks(copies);
         }
@@ -280,6 +277,12 @@ public final class DocumentCopy {
         }
         indexSwitch().takeBackEarlierAttempt(known);
         indexSwitch().removePipelines();
+    }
+
+    /** The obstacle if the old index of a copy within one cluster has entries that the new one lacks. */
+    public Optional<String> lackingEntries() {
+        return new NewIndexCheck(target, wanted)
+                .beforeSwitch(migration.getSpec().indices().getFirst());
     }
 
     public IndexSwitch indexSwitch() {

@@ -32,6 +32,21 @@ class NewIndexVerdictTest {
             indices: {a: {settings: {index.number_of_shards: %s}}}                             | 3    | 1       | true
             indices: {a: {settings: {index: {analysis: {analyzer: {x: {tokenizer: %s}}}}}}}    | one  | two     | true
             indices: {a: {settings: {number_of_replicas: 1%s}}}                                | ''   | , analysis: {analyzer: {x: {type: simple}}} | true
+            indices: {a: {mappings: {properties: {v: {type: dense_vector, dims: %s}}}}}        | 4    | 8       | true
+            indices: {a: {mappings: {properties: {v: {type: dense_vector, similarity: %s}}}}}  | cosine | l2_norm | true
+            indices: {a: {mappings: {properties: {f: {type: keyword, index: %s}}}}}            | false | true   | true
+            indices: {a: {mappings: {properties: {f: {type: date, format: %s}}}}}              | date | epoch_second | true
+            indices: {a: {mappings: {properties: {f: {type: text, fields: {raw: {type: %s}}}}}}} | keyword | long | true
+            indices: {a: {mappings: {properties: {type: {type: %s}}}}}                         | keyword | long | true
+            indices: {a: {mappings: {properties: {a.b: {type: %s}}}}}                          | keyword | long | true
+            indices: {a: {mappings: {properties: {v: {type: dense_vector, index_options: {type: %s}}}}}} | hnsw | int8_hnsw | false
+            indices: {a: {mappings: {properties: {f: {type: long, meta: {type: %s}}}}}}        | one  | two     | false
+            indices: {a: {mappings: {properties: {f: {type: long, meta: {analyzer: %s}}}}}}    | one  | two     | false
+            indices: {a: {mappings: {properties: {f: {type: long, script: {params: {type: %s}}}}}}} | one | two | false
+            indices: {a: {mappings: {properties: {f: {type: text%s}}}}}                        | ''   | , analyzer: default | false
+            indices: {a: {mappings: {properties: {f: {type: keyword%s}}}}}                     | ''   | , index: true | false
+            indices: {a: {mappings: {properties: {f: {type: keyword, ignore_above: %s}}}}}     | 5    | 9       | false
+            indices: {a: {mappings: {properties: {v: {type: dense_vector, dims: %s}}}}}        | 4    | '"4"'   | false
             indices: {a: {settings: {number_of_replicas: %s}}}                                 | 1    | 2       | false
             indices: {a: {settings: {number_of_replicas: 1%s}}}                                | , number_of_shards: 3 | '' | false
             indices: {a: {mappings: {properties: {f: {type: text}%s}}}}                        | ''   | , type: {type: keyword} | false

@@ -82,7 +82,7 @@ final class DefinitionJson {
         }
         if (template.get("mappings") instanceof ObjectNode typed && ModernMappings.hasTypes(typed)) {
             ObjectNode merged = ModernMappings.merged(typed, ModernMappings.typesOf(typed));
-            template.set("mappings", new ModernMappings(merged, true).mappings());
+            template.set("mappings", ModernMappings.ofOldTemplate(merged).mappings());
             if (template.get("settings") instanceof ObjectNode settings) {
                 template.set("settings", ModernAnalysis.of(settings));
             }

@@ -84,7 +84,7 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     }
 
     @Override
-    public Reply<Outcome<Done>> tryIndex(ObjectNode body) {
+    public Reply<Outcome<JsonNode>> tryIndex(ObjectNode body) {
         ObjectNode template = object().put("priority", RARE_PRIORITY);
         template.putArray("index_patterns").add("shardwright-simulated-index");
         ObjectNode simulated = body.deepCopy();
@@ -92,10 +92,10 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
         simulated.withObjectProperty("settings").remove("index.routing_partition_size");
         template.set("template", simulated);
         return client.ask(Request.post(
-                        "/_index_template/_simulate?master_timeout=20s&filter_path=template.settings",
+                        "/_index_template/_simulate?master_timeout=20s&filter_path=template",
                         template.toString(),
                         LayoutJson.Simulated.class,
-                        answer -> new Done())
+                        answer -> (JsonNode) answer.template())
                 .as(Kind.SLOW)
                 .refusable());
     }

@@ -1,5 +1,7 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import java.util.function.Predicate;
+import java.util.TreeMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,29 +11,35 @@ import dev.shardwright.base.elasticsearch.Wildcards;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Operations on the name, settings and mappings with which an index is created. */
 public final class IndexBodies {
-    /** What a server sets by itself, and what describes only the files or the state of one index. */
+    /** What only a server may set. It refuses these in a request, also if its simulation of a template has them. */
+    private static final List<String> PRIVATE = settingPatterns("""
+            uuid creation_date creation_date_string provided_name version.* history.uuid resize.* shrink.*
+            routing.allocation.initial_recovery.* verified_before_close verified_read_only store.snapshot.* dimensions
+            logsdb.sort_on_* logsdb.add_host_name_field mapping.pattern_text.disable_templating downsample.* rollup.*
+            source_only merge.enabled allocation.existing_shards_allocator shard_limit.group
+            routing.allocation.disk.watermark.ignore""");
+
+    /** What describes only the files or the state of one index. */
     private static final List<String> OF_ONE_INDEX = settingPatterns("""
-            uuid creation_date creation_date_string provided_name version.* history.uuid format legacy.* blocks.*
-            resize.* shrink.* routing.allocation.initial_recovery.* verified_before_close verified_read_only
-            soft_deletes.* translog.retention.* frozen search.throttled store.snapshot.* xpack.* dimensions
+            format legacy.* blocks.* soft_deletes.* translog.retention.* frozen search.throttled xpack.*
             mapping.single_type replication.type remote_store.* searchable_snapshot.* tiering.* ultrawarm.*
-            knn.derived_source.* derived_source.* logsdb.sort_on_* logsdb.add_host_name_field
-            allocation.existing_shards_allocator shard_limit.group routing.allocation.disk.watermark.ignore
-            routing.allocation.exclude.shardwright_*""");
+            knn.derived_source.* derived_source.* routing.allocation.exclude.shardwright_*""");
 
     private static final Pattern NUMBERED = Pattern.compile("(.*\\D)([0-9]{1,9})");
-    private static final String CHILDREN = "properties";
-    private static final String TEMPLATES = "dynamic_templates";
+    private static final Pattern OF_ROLLOVER = Pattern.compile(".*-[0-9]{6}");
+
+    static final String CHILDREN = "properties";
+    static final String MULTI_FIELDS = "fields";
+    static final String RUNTIME = "runtime";
+    static final String TEMPLATES = "dynamic_templates";
+    static final String TYPE = "type";
 
     private IndexBodies() {}
 
@@ -42,7 +50,25 @@ public final class IndexBodies {
 
     /** Whether a setting belongs to one index, and no user has chosen it for its documents. */
     public static boolean isOfOneIndex(String setting) {
-        return OF_ONE_INDEX.stream().anyMatch(pattern -> Wildcards.match(pattern, setting));
+        return isPrivate(setting) || OF_ONE_INDEX.stream().anyMatch(pattern -> Wildcards.match(pattern, setting));
+    }
+
+    public static boolean isPrivate(String setting) {
+        return PRIVATE.stream().anyMatch(pattern -> Wildcards.match(pattern, setting));
+    }
+
+    /**
+     * A name for the index that takes the place of this one. If a rollover has taken the next name, the later ones must
+     * stay free for it too.
+     */
+    public static String freeNameAfter(String index, Predicate<String> isTaken) {
+        String next = nameAfter(index);
+        return Stream.iterate(
+                        OF_ROLLOVER.matcher(next).matches() && isTaken.test(next) ? index + "-2" : next,
+                        IndexBodies::nameAfter)
+                .filter(isTaken.negate())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The next name of a series, with as many digits. */
@@ -72,45 +98,45 @@ public final class IndexBodies {
         }
     }
 
-    /** The paths of all fields that can have a value, with multi-fields and runtime fields. */
-    public static NavigableSet<String> fields(JsonNode mappings) {
-        NavigableSet<String> paths = new TreeSet<>();
-        mappings.path("runtime").fieldNames().forEachRemaining(paths::add);
-        addFields("", mappings, paths);
-        return paths;
+    /** The definitions of all fields, objects and multi-fields by their full names, without the runtime fields. */
+    public static Map<String, ObjectNode> fields(JsonNode mappings) {
+        Map<String, ObjectNode> byName = new TreeMap<>();
+        addFields("", mappings, byName);
+        return byName;
     }
 
-    private static void addFields(String prefix, JsonNode parent, Set<String> paths) {
-        for (String group : List.of(CHILDREN, "fields")) {
+    private static void addFields(String prefix, JsonNode parent, Map<String, ObjectNode> byName) {
+        for (String group : List.of(CHILDREN, MULTI_FIELDS)) {
             for (Map.Entry<String, JsonNode> field : parent.path(group).properties()) {
-                if (field.getValue().path(CHILDREN).isEmpty()) {
-                    paths.add(prefix + field.getKey());
+                if (field.getValue() instanceof ObjectNode definition) {
+                    byName.put(prefix + field.getKey(), definition);
+                    addFields(prefix + field.getKey() + ".", definition, byName);
                 }
-                addFields(prefix + field.getKey() + ".", field.getValue(), paths);
             }
         }
     }
 
-    /** Declared mappings over those of templates. As in Elasticsearch, a field with a type replaces the earlier one. */
-    public static ObjectNode overTemplates(JsonNode templates, JsonNode declared) {
-        return merged(templates, declared, (earlier, field) -> field.has("type") && !isObjectField(field));
+    /** The full names of the fields of a type. */
+    public static List<String> fieldsOfType(JsonNode mappings, String type) {
+        return fields(mappings).entrySet().stream()
+                .filter(field -> typeOf(field.getValue()).equals(type))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    /** Declared mappings over stored ones. A field keeps its other parameters, unless its type changes. */
-    public static ObjectNode overStored(JsonNode stored, JsonNode declared) {
-        return merged(
-                stored,
-                declared,
-                (earlier, field) ->
-                        field.has("type") && !field.get("type").equals(earlier.get("type")) && !isObjectField(field));
+    static String typeOf(JsonNode field) {
+        return field.path(TYPE).asText("object");
     }
 
-    private static boolean isObjectField(JsonNode field) {
-        return Set.of("object", "nested").contains(field.path("type").asText());
+    static boolean isObject(JsonNode field) {
+        return Set.of("object", "nested", "passthrough").contains(typeOf(field));
     }
 
-    /** A null removes a key. An object replaces a field that has a value, because it cannot keep its parameters. */
-    private static ObjectNode merged(JsonNode earlier, JsonNode declared, BiPredicate<JsonNode, JsonNode> replaces) {
+    /**
+     * Declared mappings over those of templates. As in Elasticsearch, a field with a type replaces the earlier one, and so
+     * does an object if the earlier one has a value. A null removes a key.
+     */
+    public static ObjectNode overTemplates(JsonNode earlier, JsonNode declared) {
         ObjectNode all = earlier.isObject() ? earlier.deepCopy() : JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> part : declared.properties()) {
             JsonNode value = part.getValue();
@@ -122,17 +148,19 @@ public final class IndexBodies {
             } else if (!value.isObject()) {
                 all.set(part.getKey(), value.deepCopy());
             } else {
-                boolean becomesObject = (value.has(CHILDREN) || isObjectField(value))
-                        && before.path("type").isTextual()
-                        && !isObjectField(before);
-                boolean isReplaced = becomesObject || (value.path("type").isTextual() && replaces.test(before, value));
-                all.set(part.getKey(), merged(isReplaced ? MissingNode.getInstance() : before, value, replaces));
+                boolean isField = value.has(CHILDREN) || value.path(TYPE).isTextual();
+                boolean isReplaced = hasValues(value) || (isField && hasValues(before));
+                all.set(part.getKey(), overTemplates(isReplaced ? MissingNode.getInstance() : before, value));
             }
         }
         return all;
     }
 
-    private static ArrayNode byName(JsonNode earlier, JsonNode declared) {
+    private static boolean hasValues(JsonNode field) {
+        return field.path(TYPE).isTextual() && !isObject(field);
+    }
+
+    static ArrayNode byName(JsonNode earlier, JsonNode declared) {
         ObjectNode named = JsonNodeFactory.instance.objectNode();
         Stream.concat(earlier.valueStream(), declared.valueStream())
                 .flatMap(JsonNode::propertyStream)

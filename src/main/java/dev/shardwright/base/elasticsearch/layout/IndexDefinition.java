@@ -32,7 +32,17 @@ public record IndexDefinition(
 
     /** Whether an earlier major version of Elasticsearch has created it. The numbers of OpenSearch are above all of these. */
     public boolean createdBefore(int major) {
-        return settings.path("index.version.created").asLong(Long.MAX_VALUE) < major * 1_000_000L;
+        return hasFormatBefore(major * 1_000_000L);
+    }
+
+    /** Like {@link #createdBefore}, for an internal version of indices. */
+    public boolean hasFormatBefore(long version) {
+        return settings.path("index.version.created").asLong(Long.MAX_VALUE) < version;
+    }
+
+    /** The settings and mappings, as in a request that creates an index. */
+    public ObjectNode body() {
+        return settings.objectNode().setAll(Map.of("settings", settings, "mappings", mappings));
     }
 
     /** A digest that differs after any change of the mappings or settings. */

@@ -22,9 +22,9 @@ public interface LayoutApi {
 
     /**
      * Lets the server judge the body for {@link #createIndex}, and changes nothing. It simulates a template, so it needs the
-     * cluster privilege manage_index_templates.
+     * cluster privilege manage_index_templates. The answer has the settings and mappings that the index would show.
      */
-    Reply<Outcome<Done>> tryIndex(ObjectNode body);
+    Reply<Outcome<JsonNode>> tryIndex(ObjectNode body);
 
     /** The settings, mappings and aliases that the index templates give to a new index of this name. */
     Reply<Outcome<JsonNode>> fromTemplates(String name);

@@ -31,16 +31,27 @@ public final class ModernMappings {
             "position_increment_gap",
             "fielddata");
 
+    /** The internal version of the indices of 8.11. Before, a dense_vector was indexed only on request. */
+    private static final long VECTORS_INDEXED_SINCE = 8_500_000;
+
     private final boolean hasJodaDates;
+    private final boolean indexesVectors;
     private final ObjectNode mappings;
     private final List<String> remarks = new ArrayList<>();
 
-    /**
-     * @param typeless     the mapping of one type, or of an index without types
-     * @param hasJodaDates whether it is from a version before 7
-     */
-    public ModernMappings(ObjectNode typeless, boolean hasJodaDates) {
+    /** @param typeless the mapping of one type, or of an index without types */
+    public ModernMappings(ObjectNode typeless, IndexDefinition index) {
+        this(typeless, index.createdBefore(7), !index.hasFormatBefore(VECTORS_INDEXED_SINCE));
+    }
+
+    /** The mapping of one type in a template of a version before 7. */
+    public static ModernMappings ofOldTemplate(ObjectNode typeless) {
+        return new ModernMappings(typeless, true, false);
+    }
+
+    private ModernMappings(ObjectNode typeless, boolean hasJodaDates, boolean indexesVectors) {
         this.hasJodaDates = hasJodaDates;
+        this.indexesVectors = indexesVectors;
         this.mappings = typeless.deepCopy();
         rewriteRoot();
     }
@@ -167,6 +178,9 @@ public final class ModernMappings {
         }
         if (type.equals("geo_point")) {
             leaveOut(name, field, OF_OLD_POINTS);
+        }
+        if (type.equals("dense_vector") && !indexesVectors && !field.has("index")) {
+            field.put("index", false);
         }
         if (field.path("format").isTextual()) {
             field.put("format", dateFormat(name, field.get("format").textValue()));

@@ -1,5 +1,8 @@
 package dev.shardwright.migration.documents.plan;
 
+import java.util.Optional;
+import dev.shardwright.base.util.ShortList;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
@@ -10,6 +13,9 @@ import java.util.stream.Collectors;
 /** Finds the indices whose copy would lack data, although the documents of both clusters would look equal. */
 final class CopyRefusalRule {
     private static final String LEAVE_OUT = "Leave the index out of spec.indices, and fill it from its original data";
+
+    /** The internal version of the indices of 8.18. */
+    private static final long PLAIN_SEMANTIC_TEXT_SINCE = 8_524_000;
 
     private CopyRefusalRule() {}
 
@@ -28,6 +34,9 @@ final class CopyRefusalRule {
                     + typeless.at("/_parent/type").asText() + ", and the target has no such field. " + LEAVE_OUT);
         }
         incompleteSource(index, typeless).forEach(why -> refusals.add(why + ". " + LEAVE_OUT));
+        embeddingsInSource(index, typeless)
+                .ifPresent(why ->
+                        refusals.add(why + ". Leave the index out of spec.indices, and copy it with method Snapshots"));
         String timestamp =
                 typeless.at("/_data_stream_timestamp/timestamp_field/name").asText("@timestamp");
         if (!timestamp.equals("@timestamp")) {
@@ -48,6 +57,15 @@ final class CopyRefusalRule {
                     + "/_unfreeze");
         }
         return refusals;
+    }
+
+    /** Before 8.18, Elasticsearch replaced the text of a semantic_text field in _source by an object. */
+    static Optional<String> embeddingsInSource(IndexDefinition index, JsonNode typeless) {
+        List<String> fields = IndexBodies.fieldsOfType(typeless, "semantic_text");
+        return fields.isEmpty() || !index.hasFormatBefore(PLAIN_SEMANTIC_TEXT_SINCE)
+                ? Optional.empty()
+                : Optional.of("a version before 8.18 has created it, so its documents contain the embeddings of "
+                        + ShortList.of(fields) + ", and a new index accepts only the text");
     }
 
     static boolean hasDerivedSource(IndexDefinition index) {

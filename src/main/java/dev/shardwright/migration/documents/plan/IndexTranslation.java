@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.plan;
 
+import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
@@ -29,7 +30,7 @@ public record IndexTranslation(
     /** @param ignoredSetting whether the Migration leaves out the setting of this name */
     public static IndexTranslation of(IndexDefinition source, Predicate<String> ignoredSetting) {
         ObjectNode typeless = typeless(source);
-        ModernMappings mappings = new ModernMappings(typeless, source.createdBefore(7));
+        ModernMappings mappings = new ModernMappings(typeless, source);
         CopiedSettings settings = CopiedSettings.of(source.settings(), ignoredSetting);
         List<String> remarks = new ArrayList<>(aboutTypes(source));
         // Until version 6, it was there by default.

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.plan;
 
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,8 +24,10 @@ import java.util.stream.Stream;
  *
  * @param settings flat
  * @param aliases the declared ones with their options, and those of the templates
+ * @param dropped the paths of the entries of the old index that it may lack
  */
-public record NewIndexBody(String name, ObjectNode settings, ObjectNode mappings, ObjectNode aliases) {
+public record NewIndexBody(
+        String name, ObjectNode settings, ObjectNode mappings, ObjectNode aliases, List<String> dropped) {
     /** The options of an alias that the switch does not change, because they must fit those of its other indices. */
     private static final Set<String> SHARED_OPTIONS = Set.of("is_write_index", "is_hidden");
 
@@ -42,8 +45,9 @@ public record NewIndexBody(String name, ObjectNode settings, ObjectNode mappings
      */
     public static NewIndexBody of(NewIndex index, JsonNode templates) {
         JsonNode declared = Json.parse(index.definition()).orElseThrow();
-        ObjectNode settings = IndexBodies.flatSettings(templates.path("settings"))
-                .setAll(IndexBodies.flatSettings(declared.path("settings")));
+        ObjectNode settings = IndexBodies.flatSettings(templates.path("settings"));
+        settings.properties().removeIf(setting -> IndexBodies.isPrivate(setting.getKey()));
+        settings.setAll(IndexBodies.flatSettings(declared.path("settings")));
         settings.properties().removeIf(setting -> setting.getValue().isNull());
         ObjectNode aliases = settings.objectNode();
         Stream.of(templates, declared)
@@ -53,7 +57,8 @@ public record NewIndexBody(String name, ObjectNode settings, ObjectNode mappings
                 index.name(),
                 settings,
                 IndexBodies.overTemplates(templates.path("mappings"), declared.path("mappings")),
-                aliases);
+                aliases,
+                IndexEntries.dropped(declared));
     }
 
     /** The index while it gets the documents of the old one: hidden, and with its markers. */
@@ -64,6 +69,10 @@ public record NewIndexBody(String name, ObjectNode settings, ObjectNode mappings
                 .removeIf(setting ->
                         comesAfterSwitch(setting.getKey()) && !setting.getKey().equals(PolicyState.POLICY));
         meanwhile.put(CopyMarkers.HIDDEN, "true").put(CopyMarkers.COPY_FROM, old.name());
+        if (old.settings().path(PolicyState.ROLLED_OVER).asBoolean()) {
+            // The copy is not the write index either, so its policy must not wait for a rollover.
+            meanwhile.put(PolicyState.ROLLED_OVER, "true");
+        }
         ObjectNode marked = mappings.deepCopy();
         ArrayNode earlier = marked.withObjectProperty("_meta").putArray(CopyMarkers.EARLIER);
         Stream.concat(

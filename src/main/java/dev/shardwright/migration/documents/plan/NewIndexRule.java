@@ -1,22 +1,20 @@
 package dev.shardwright.migration.documents.plan;
 
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.elasticsearch.layout.DynamicFields;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
-import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides whether an index can take the place of another one in its cluster. Each text is a whole sentence. */
@@ -26,11 +24,18 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
     private static final String SOURCE_MODE = "index.mapping.source.mode";
     private static final int PAGE = 10_000;
 
+    /** The settings that the new index has from the operator until the switch. */
+    private static final List<String> TEMPORARY =
+            List.of(CopyMarkers.HIDDEN, "index.refresh_interval", "index.gc_deletes");
+
     /** Why the documents of an index cannot be read, or its aliases cannot be moved. */
     static List<String> refusals(IndexDefinition old) {
         List<String> reasons = new ArrayList<>();
         CopyRefusalRule.incompleteSource(old, old.mappings())
                 .forEach(why -> reasons.add(why + ". Remove copyFrom, and fill the new index from the original data"));
+        CopyRefusalRule.embeddingsInSource(old, old.mappings())
+                .ifPresent(why -> reasons.add(why + ". Remove copyFrom, and fill the new index with _reindex and a script"
+                        + " that replaces each such value by its key text"));
         if (hasOwnIds(old.settings())) {
             reasons.add(
                     "the documents of an index with this index.mode cannot be copied by their IDs. Remove copyFrom");
@@ -79,15 +84,10 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
                 || isSynthetic(wanted)) {
             obstacles.add("Index " + next.name()
                     + " would not return its documents as they were written, so they could not be"
-                    + " compared. Leave out the options of _source and index.mode, or with logsdb, set " + SOURCE_MODE
+                    + " compared. Drop the options of _source and index.mode, or with logsdb, set " + SOURCE_MODE
                     + " to stored.");
         }
         VectorRule.obstacle(old, next).ifPresent(obstacles::add);
-        if (!next.mappings().has("dynamic") && !lackingFields().isEmpty()) {
-            obstacles.add(aboutFields()
-                    + " Declare them. Or set mappings.dynamic: with true, Elasticsearch chooses their types,"
-                    + " and with false, they cannot be searched.");
-        }
         return obstacles;
     }
 
@@ -99,55 +99,30 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
                         .equalsIgnoreCase("synthetic");
     }
 
-    /** What the old index has, and the new one does not get. */
-    public List<String> remarks() {
-        List<String> remarks = new ArrayList<>();
-        if (next.mappings().has("dynamic") && !lackingFields().isEmpty()) {
-            remarks.add(aboutFields());
-        }
-        NavigableSet<String> settings = new TreeSet<>();
-        old.settings()
-                .propertyStream()
-                .filter(setting -> isChosen(setting.getKey(), setting.getValue().asText()))
-                .forEach(setting -> settings.add(groupOf(setting.getKey())));
-        next.settings().fieldNames().forEachRemaining(key -> settings.remove(groupOf(key)));
-        if (!settings.isEmpty()) {
-            remarks.add("Index " + next.name() + " lacks these analyzers and settings of " + old.name() + ": "
-                    + ShortList.of(settings, MOST_NAMES) + ".");
-        }
-        return remarks;
-    }
-
-    private static boolean isChosen(String key, String value) {
-        boolean isDefault = (key.startsWith("index.number_of_") && value.equals("1"))
-                || (key.equals(CopiedSettings.TIERS) && value.equals("data_content"));
-        return !isDefault && !IndexBodies.isOfOneIndex(key);
-    }
-
-    /** The name under which a setting is reported. All settings of one analyzer, tokenizer or filter count as one. */
-    private static String groupOf(String setting) {
-        return setting.replaceFirst("^(index[.]analysis[.][^.]+[.][^.]+)[.].*", "$1");
-    }
-
-    private String aboutFields() {
-        return "Index " + next.name() + " lacks these fields of " + old.name() + ": "
-                + ShortList.of(lackingFields(), MOST_NAMES) + ".";
-    }
-
     /**
-     * The fields of the old index that the new one lacks. A field that the new index declares in another form, such as
-     * flattened, covers all that were below it.
+     * The obstacle if the old index has entries that the new one neither has nor drops.
+     *
+     * @param stored the settings and mappings of the new index, as the server shows them
      */
-    private NavigableSet<String> lackingFields() {
-        NavigableSet<String> declared = IndexBodies.fields(next.mappings());
-        NavigableSet<String> lacking = IndexBodies.fields(old.mappings());
-        Set<String> wereObjects = new HashSet<>(declared);
-        wereObjects.removeAll(lacking);
-        lacking.removeIf(path -> declared.contains(path)
-                || !declared.subSet(path + ".", path + "/").isEmpty()
-                || IntStream.range(0, path.length())
-                        .anyMatch(i -> path.charAt(i) == '.' && wereObjects.contains(path.substring(0, i))));
-        return lacking;
+    public Optional<String> lackingEntries(JsonNode stored) {
+        ObjectNode declared = next.settings().objectNode();
+        declared.setAll(Map.of("settings", next.settings(), "mappings", next.mappings()));
+        ObjectNode filled = declared.objectNode();
+        filled.set("settings", IndexBodies.flatSettings(stored.path("settings")).without(TEMPORARY));
+        filled.set("mappings", withDynamicFields(stored.path("mappings")));
+        List<String> lacking = IndexEntries.of(old, next.dropped()).lackingIn(declared, filled);
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Index " + next.name() + " lacks these entries of " + old.name() + ": "
+                        + ShortList.of(lacking, MOST_NAMES) + ". Declare each, or add its path to the list "
+                        + IndexEntries.DROP + " beside copyFrom.");
+    }
+
+    /** The stored mappings of the new index, with the fields of the old one that dynamic mapping brings back. */
+    public ObjectNode withDynamicFields(JsonNode stored) {
+        return DynamicFields.addedTo(
+                stored instanceof ObjectNode mappings ? mappings : next.mappings().objectNode(),
+                IndexEntries.of(old, next.dropped()).mappings());
     }
 
     /**

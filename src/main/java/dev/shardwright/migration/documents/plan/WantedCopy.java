@@ -1,5 +1,7 @@
 package dev.shardwright.migration.documents.plan;
 
+import dev.shardwright.base.util.ShortList;
+import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLED_OVER;
 import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLOVER_ALIAS;
 
@@ -38,6 +40,19 @@ public record WantedCopy(
      */
     public static String nameOfMember(String renamed) {
         return "migrated-" + (renamed.startsWith(BACKING) ? renamed.substring(1) : renamed);
+    }
+
+    /** The remark if the target computes embeddings for some of these copies. */
+    public static Optional<String> aboutInference(List<WantedCopy> copies) {
+        List<String> inferred = copies.stream()
+                .filter(copy ->
+                        copy.translation().mappings().findValuesAsText("type").contains("semantic_text"))
+                .map(WantedCopy::name)
+                .toList();
+        return inferred.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the copy runs inference again for each document with a semantic_text field, which can be"
+                        + " slow and cost money: " + ShortList.of(inferred));
     }
 
     /**

@@ -39,6 +39,35 @@ class IndexTranslationTest {
         assertThat(copy.remarks()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"7172999, false", "8100499, false", "8500003, ''", OPENSEARCH + ", ''"})
+    void vectorsThatAnEarlyVersionHasNotIndexedStaySo(String created, String index) {
+        IndexTranslation copy = of(created, """
+                {'dynamic_templates': [{'all': {'match': 'v*', 'mapping': {'type': 'dense_vector', 'dims': 2}}}],
+                 'properties': {'o': {'properties': {'plain': {'type': 'dense_vector', 'dims': 2}}},
+                   'searched': {'type': 'dense_vector', 'dims': 2, 'index': true, 'similarity': 'cosine'}}}""", "{}");
+
+        assertThat(copy.mappings().at("/properties/o/properties/plain/index").asText()).isEqualTo(index);
+        assertThat(copy.mappings().at("/dynamic_templates/0/all/mapping/index").asText()).isEqualTo(index);
+        assertThat(copy.mappings().at("/properties/searched/index").asBoolean()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8512000, 1", "8521000, 1", "8524000, 0", "9039001, 0"})
+    void semanticTextWithItsEmbeddingsInTheDocumentsIsRefused(String created, int refusals) {
+        assertThat(of(created, "{'properties': {'o': {'properties': {'body': {'type': 'semantic_text'}}}}}", "{}")
+                        .refusals())
+                .hasSize(refusals)
+                .allMatch(text -> text.contains("embeddings of o.body") && text.contains("Snapshots"));
+        assertThat(of(created, "{'properties': {'body': {'type': 'text'}}}", "{}").refusals()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mapping.pattern_text.disable_templating", "downsample.origin.name", "rollup.source.uuid", "source_only"})
+    void privateSettingIsNotCopied(String setting) {
+        assertThat(of("9039001", "{}", "{'index." + setting + "': 'true'}").settings()).isEmpty();
+    }
+
     @Test
     void theOnlyTypeWithDocumentsBecomesTheMapping() {
         IndexTranslation copy = of(ES_5, """

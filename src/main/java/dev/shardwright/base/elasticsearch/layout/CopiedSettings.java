@@ -1,10 +1,8 @@
-package dev.shardwright.migration.documents.plan;
+package dev.shardwright.base.elasticsearch.layout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
-import dev.shardwright.base.elasticsearch.layout.IndexBodies;
-import dev.shardwright.base.elasticsearch.layout.ModernAnalysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @param remarks each without its period
  */
-record CopiedSettings(ObjectNode settings, List<String> remarks) {
+public record CopiedSettings(ObjectNode settings, List<String> remarks) {
     /** What a user has chosen, and the target does not have. */
     private static final List<String> NOT_ON_THE_TARGET = IndexBodies.settingPatterns("""
             routing.allocation.include.* routing.allocation.exclude.* routing.allocation.require.* data_path
@@ -26,10 +24,10 @@ record CopiedSettings(ObjectNode settings, List<String> remarks) {
             number_of_search_replicas auto_expand_search_replicas merge_on_flush.* merge.policy
             merge.log_byte_size_policy.* append_only.* composite_index composite_index.* optimize_doc_id_lookup.*""");
 
-    static final String TIERS = "index.routing.allocation.include._tier_preference";
+    public static final String TIERS = "index.routing.allocation.include._tier_preference";
     private static final Set<String> CODECS = Set.of("default", "best_compression");
 
-    static CopiedSettings of(ObjectNode source, Predicate<String> ignored) {
+    public static CopiedSettings of(ObjectNode source, Predicate<String> ignored) {
         ObjectNode kept = source.objectNode();
         List<String> leftOut = new ArrayList<>();
         for (Map.Entry<String, JsonNode> setting : source.properties()) {
