@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.util.Json;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,9 +151,9 @@ public final class DynamicFields {
     }
 
     private Stream<String> dateFormats() {
-        List<String> formats = new ArrayList<>(texts(mappings.path("dynamic_date_formats")));
+        List<String> formats = texts(mappings.path("dynamic_date_formats"));
         if (formats.isEmpty()) {
-            formats.addAll(List.of("yyyy/MM/dd HH:mm:ss||yyyy/MM/dd||epoch_millis", "yyyy/MM/dd HH:mm:ss||yyyy/MM/dd"));
+            return Stream.of("yyyy/MM/dd HH:mm:ss||yyyy/MM/dd||epoch_millis");
         }
         return formats.stream();
     }
@@ -190,10 +189,13 @@ public final class DynamicFields {
                 .toList();
     }
 
-    /** Whether a parameter of a template has all of a stored one. The server shows a template as it was written. */
+    /**
+     * Whether a parameter of a template has all of a stored one. The server shows a template as it was written, and
+     * gives a detected date an empty locale.
+     */
     private static boolean contains(JsonNode form, JsonNode stored) {
         return stored.isObject()
                 ? stored.propertyStream().allMatch(part -> contains(form.path(part.getKey()), part.getValue()))
-                : texts(form).equals(texts(stored));
+                : texts(form).equals(texts(stored)) || (form.isMissingNode() && "".equals(stored.textValue()));
     }
 }

@@ -55,10 +55,32 @@ final class EntryComparison {
         }
         this.stored = stored;
         this.oldFields = IndexBodies.fields(old.mappings());
+        nestNamesWithDots("", mappings);
         this.declaredFields = IndexBodies.fields(mappings);
         this.storedFields = IndexBodies.fields(stored.path("mappings"));
         compareSettings();
         old.mappings().properties().forEach(part -> compareRoot(part.getKey(), part.getValue()));
+    }
+
+    /** Puts a field a.b into the object a, if the old index has that. The server cannot merge a.b with a nested a. */
+    private void nestNamesWithDots(String prefix, ObjectNode parent) {
+        if (!(parent.get(CHILDREN) instanceof ObjectNode fields)) {
+            return;
+        }
+        for (String name : fields.propertyStream().map(Map.Entry::getKey).toList()) {
+            String[] parts = name.split("[.]", 2);
+            if (parts.length == 2
+                    && oldFields.containsKey(prefix + parts[0])
+                    && IndexBodies.isObject(oldFields.get(prefix + parts[0]))
+                    && IndexBodies.isObject(fields.path(parts[0]))) {
+                group(group(fields, parts[0]), CHILDREN).set(parts[1], fields.remove(name));
+            }
+        }
+        for (Map.Entry<String, JsonNode> field : fields.properties()) {
+            if (field.getValue() instanceof ObjectNode object) {
+                nestNamesWithDots(prefix + field.getKey() + ".", object);
+            }
+        }
     }
 
     List<Entry> lacking() {
@@ -149,7 +171,7 @@ final class EntryComparison {
         Supplier<ObjectNode> own =
                 () -> now instanceof ObjectNode found ? found : group(place.group().get(), field.getKey());
         boolean isNew = now == null && shown == null;
-        // The fields of an object can be declared without it, by names with dots.
+        // An object is compared part by part, so that each of its fields can be dropped.
         if (isNew && !was.has(CHILDREN)) {
             lacking.add(new Entry(path, true, () -> place.group().get().putIfAbsent(field.getKey(), was)));
             return;

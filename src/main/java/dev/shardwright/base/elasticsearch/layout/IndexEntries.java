@@ -70,6 +70,11 @@ public record IndexEntries(ObjectNode settings, ObjectNode mappings) {
         }
         // Elasticsearch notes there what the inference endpoint has answered.
         IndexBodies.fields(mappings).values().forEach(field -> field.remove("model_settings"));
+        // It adds this to the time field of logsdb, and a simulation does not show that.
+        if (index.mappings().has("_data_stream_timestamp")
+                && mappings.at("/properties/@timestamp") instanceof ObjectNode time) {
+            time.remove("ignore_malformed");
+        }
         remove(mappings, "mappings", isDropped);
         if (mappings.get(TEMPLATES) instanceof ArrayNode templates) {
             templates.forEach(named -> remove(named, "mappings." + TEMPLATES, isDropped));

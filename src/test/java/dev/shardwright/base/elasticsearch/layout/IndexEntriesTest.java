@@ -75,7 +75,7 @@ class IndexEntriesTest {
             {runtime: {a: {type: ip, script: {source: x}}}}          | {properties: {a: {type: ip}}}
             {properties: {a: {type: ip}}}                            | {runtime: {a: {type: ip}}}
             {dynamic: 'true', properties: {a: TEXT, o: {properties: {b: {type: float}, c: {type: boolean}}}}} | {}
-            {properties: {a: {type: date, format: MM/dd/yyyy}}}      | {dynamic_date_formats: [MM/dd/yyyy]}
+            {properties: {a: {type: date, format: MM/dd/yyyy, locale: ""}}} | {dynamic_date_formats: [MM/dd/yyyy]}
             {properties: {o: {dynamic: 'true', properties: {a: {type: long}}}}} | {dynamic: strict, properties: {o: {type: object, dynamic: true}}}
             {runtime: {a: {type: keyword}, o.b: {type: double}}}     | {dynamic: runtime}
             {properties: {o: {properties: {id: {type: keyword, copy_to: [id_all]}}}}} | {dynamic_templates: [{t: {path_match: [o.*], unmatch: x, mapping: {type: keyword, index: true, copy_to: '{name}_all'}}}]}
@@ -84,10 +84,19 @@ class IndexEntriesTest {
             {properties: {a: {type: dense_vector, dims: 3, index_options: {type: int8_hnsw}}}} | {properties: {a: {type: dense_vector}}}
             {properties: {a: {type: semantic_text, inference_id: e, model_settings: {task_type: x}}}} | {properties: {a: {type: semantic_text, inference_id: f}}}
             {_field_names: {enabled: false}, properties: {a: {type: ip, boost: 2}}} | {properties: {a: {type: ip}}}
+            {_data_stream_timestamp: {enabled: true}, properties: {"@timestamp": {type: date, ignore_malformed: false}}} | {properties: {"@timestamp": {type: date}}}
             {_meta: {shardwright_copied_from: [first]}}              | {}
             """)
     void entryThatIsDeclaredOrComesBackIsNotLacking(String old, String next) {
         assertThat(lacking(entries("{}", old), json("mappings: " + next))).isEmpty();
+    }
+
+    @Test
+    void nameWithDotsMovesIntoItsNestedObject() {
+        IndexEntries old = entries("{}", "properties: {o: {type: nested, properties: {a: {type: ip}}}}");
+
+        assertThat(old.addedTo(json("mappings: {properties: {o.a: {type: long}}}")).get("mappings"))
+                .isEqualTo(json("properties: {o: {type: nested, properties: {a: {type: long}}}}"));
     }
 
     @Test
