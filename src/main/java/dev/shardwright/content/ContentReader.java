@@ -36,7 +36,8 @@ record ContentReader(TargetCluster cluster) {
     /** Whether an index, an alias or a data stream has this name. */
     boolean isIndexName(String name) {
         return !cluster.require(api -> api.contentApi().indices(List.of(name))).isEmpty()
-                || !cluster.require(api -> api.contentApi().indicesWith(List.of(name))).isEmpty();
+                || !cluster.require(api -> api.contentApi().indicesWith(List.of(name)))
+                        .isEmpty();
     }
 
     private static Stream<ObjectId> ids(Declared declared, ContentRecord record) {

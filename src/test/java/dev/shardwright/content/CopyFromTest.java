@@ -486,7 +486,9 @@ class CopyFromTest {
 
         world.settle();
 
-        assertThat(printedEdit().at("/goods-2/drop")).isEqualTo(FakeContent.json("drop: [settings.index.final_pipeline]").get("drop"));
+        assertThat(printedEdit().at("/goods-2/drop"))
+                .isEqualTo(FakeContent.json("drop: [settings.index.final_pipeline]")
+                        .get("drop"));
         assertThat(printedEdit().at("/goods-2/settings").fieldNames())
                 .toIterable()
                 .containsExactly("index.default_pipeline", "index.number_of_shards");

@@ -1,14 +1,14 @@
 package dev.shardwright.migration;
 
-import dev.shardwright.base.elasticsearch.index.PolicyState;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.base.elasticsearch.definition.Definition;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
@@ -341,7 +341,9 @@ class IndexReplacementTest {
     void settingOfTheOldIndexStopsTheCopyUntilItIsDropped(String setting, String entry) {
         declare(1, DEFINITION);
         old.settings.put(setting, "x");
-        assertThat(world.run(60).result()).startsWith("Unknown CannotCopy").contains("goods-1: settings." + entry + ".");
+        assertThat(world.run(60).result())
+                .startsWith("Unknown CannotCopy")
+                .contains("goods-1: settings." + entry + ".");
         assertThat(index("goods-2")).isNull();
 
         declare(1, DEFINITION.replace("aliases:", "drop: [settings." + entry + "], aliases:"));

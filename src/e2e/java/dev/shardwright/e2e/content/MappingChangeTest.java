@@ -200,7 +200,8 @@ class MappingChangeTest {
         String lacking = "stock-2: {copyFrom: stock, mappings: {properties: {price: {type: long}}}}";
         ContentFinding problem =
                 change("stock", lacking, "CannotCopy").problems().getFirst();
-        assertThat(problem.message()).contains("has no alias", "lacks these entries of stock: mappings.properties.name");
+        assertThat(problem.message())
+                .contains("has no alias", "lacks these entries of stock: mappings.properties.name");
 
         // The refused document holds the copy while the snapshot is taken and restored.
         elastic.send("PUT", "/stock/_doc/odd", "{\"price\": \"on request\"}");

@@ -233,11 +233,11 @@ record AliasReturnRule(AliasHolders holders) {
     }
 
     private static String freeName(String index, AliasHolders holders) {
-        return Stream.iterate(IndexBodies.nameAfter(index), IndexBodies::nameAfter)
-                .filter(name -> !holders.indices().existing().containsKey(name)
-                        && !holders.declared().has(Section.Indices.named(name)))
-                .findFirst()
-                .orElseThrow();
+        return IndexBodies.freeNameAfter(
+                index,
+                name -> holders.indices().existing().containsKey(name)
+                        || holders.indices().aliases().containsKey(name)
+                        || holders.declared().has(Section.Indices.named(name)));
     }
 
     /** Adds the request that gives the index its declared aliases. It takes them off an index that has them alone. */

@@ -1,6 +1,5 @@
 package dev.shardwright.content.plan;
 
-import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContentSpec.DeletionPolicy;
 import dev.shardwright.api.content.ContentReason;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -83,7 +83,9 @@ public record ContentPlan(
                         ? NewIndexEdit.addedTo(
                                 problem,
                                 declared.bodies().get(problem.id()),
-                                Optional.ofNullable(observed.indices().existing().get(problem.id().name())),
+                                Optional.ofNullable(observed.indices()
+                                        .existing()
+                                        .get(problem.id().name())),
                                 name -> declared.has(Section.Indices.named(name)) || exists.test(name))
                         : problem)
                 .toList();

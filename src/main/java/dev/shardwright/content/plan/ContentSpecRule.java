@@ -1,10 +1,10 @@
 package dev.shardwright.content.plan;
 
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import dev.shardwright.content.plan.effect.BodyFormRule;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -142,8 +142,8 @@ public final class ContentSpecRule {
         return invalidIndexName("copyFrom", source.asText()).or(() -> indices.path(index)
                 .propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(key ->
-                        !Set.of(CopyFrom.KEY, IndexEntries.DROP, "settings", "mappings", "aliases").contains(key))
+                .filter(key -> !Set.of(CopyFrom.KEY, IndexEntries.DROP, "settings", "mappings", "aliases")
+                        .contains(key))
                 .map(key -> "an index has only copyFrom, drop, settings, mappings and aliases: move or remove " + key)
                 .findFirst());
     }
@@ -151,7 +151,9 @@ public final class ContentSpecRule {
     private static Optional<String> invalidIndex(JsonNode body) {
         JsonNode drop = body.path(IndexEntries.DROP);
         if (body.hasNonNull(IndexEntries.DROP)
-                && !(drop.isArray() && drop.valueStream().allMatch(path -> DROPPED.matcher(path.asText()).matches()))) {
+                && !(drop.isArray()
+                        && drop.valueStream()
+                                .allMatch(path -> DROPPED.matcher(path.asText()).matches()))) {
             return Optional.of("drop must be a list of paths that begin with mappings, settings or roles, such as"
                     + " [mappings.properties.price, settings.index.default_pipeline]");
         }

@@ -1,8 +1,8 @@
 package dev.shardwright.content.plan;
 
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.shardwright.content.plan;
 
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.content.ClusterContent;
@@ -13,6 +12,7 @@ import dev.shardwright.api.snapshot.MigrationSpec;
 import dev.shardwright.api.snapshot.MigrationSpecBuilder;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.NewIndex;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.status.Conditions;

@@ -1,23 +1,23 @@
 package dev.shardwright.content.plan;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.function.Predicate;
-import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.layout.IndexBodies;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The entry of spec.indices that copies an index to a new one, with the whole definition, as YAML. */
 final class NewIndexEdit {
@@ -55,9 +55,8 @@ final class NewIndexEdit {
     private static IndexEntries entries(Optional<StoredIndex> index, List<String> dropped) {
         ObjectNode settings = Bodies.empty();
         index.ifPresent(stored -> settings.setAll(stored.settings()));
-        ObjectNode mappings = index.map(StoredIndex::mappings).orElse(null) instanceof ObjectNode stored
-                ? stored
-                : Bodies.empty();
+        ObjectNode mappings =
+                index.map(StoredIndex::mappings).orElse(null) instanceof ObjectNode stored ? stored : Bodies.empty();
         return IndexEntries.of(new IndexDefinition("", "", 0, mappings, settings, Bodies.empty()), dropped);
     }
 
@@ -83,7 +82,8 @@ final class NewIndexEdit {
                         ? Bodies.empty().set(source, Bodies.empty())
                         : declared.get("aliases"));
         entry.properties()
-                .removeIf(part -> part.getValue().isContainerNode() && part.getValue().isEmpty());
+                .removeIf(part ->
+                        part.getValue().isContainerNode() && part.getValue().isEmpty());
         try {
             return YAML.writeValueAsString(Map.of(name, entry));
         } catch (JsonProcessingException e) {

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
@@ -75,16 +74,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
     }
 
     private Optional<String> lostPrivileges() {
-        return new RoleRule(old(), body(), dropped()).obstacle(roles.read());
-    }
-
-    private List<String> dropped() {
-        return Json.parse(spec.newIndex().definition())
-                .orElseThrow()
-                .path("drop")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+        return new RoleRule(old(), body()).obstacle(roles.read());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents;
 
-import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.TargetCluster;
@@ -9,6 +8,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
+import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.migration.documents.plan.NewIndexBody;
 import dev.shardwright.migration.documents.plan.NewIndexRule;
@@ -51,7 +51,8 @@ record NewIndexCheck(TargetCluster cluster, WantedCopies wanted) {
                 .orElse(0)));
         long bytes = cluster.require(api -> api.layoutApi().primaryBytes(old));
         rule.lackOfRoom(bytes, cluster.ask(DataApi::capacity)).ifPresent(obstacles::add);
-        return new DocumentCopy.Findings(obstacles, WantedCopy.aboutInference(copies).stream().toList());
+        return new DocumentCopy.Findings(
+                obstacles, WantedCopy.aboutInference(copies).stream().toList());
     }
 
     /**
@@ -73,7 +74,8 @@ record NewIndexCheck(TargetCluster cluster, WantedCopies wanted) {
     /** The obstacle if the new index lacks entries of the old one. A write block does not keep these from changing. */
     Optional<String> beforeSwitch(String old) {
         NewIndexBody next = wanted.newIndex();
-        return new NewIndexRule(layout(old), next).lackingEntries(layout(next.name()).body());
+        return new NewIndexRule(layout(old), next)
+                .lackingEntries(layout(next.name()).body());
     }
 
     private IndexDefinition layout(String index) {

@@ -24,7 +24,8 @@ class OldDefinitionTest {
     }
 
     private static JsonNode mappings(Site site, String index) {
-        ObjectNode mappings = (ObjectNode) site.elastic().get("/" + index + "/_mapping").at("/" + index + "/mappings");
+        ObjectNode mappings =
+                (ObjectNode) site.elastic().get("/" + index + "/_mapping").at("/" + index + "/mappings");
         return mappings.without("_meta");
     }
 
@@ -54,7 +55,8 @@ class OldDefinitionTest {
                   aliases: {%1$s: {}}""".formatted(goods));
         site.await(ClusterContent.class, goods, "Ready", "False", "CannotCopy");
 
-        ContentFinding problem = site.get(ClusterContent.class, goods).getStatus().problems().getFirst();
+        ContentFinding problem =
+                site.get(ClusterContent.class, goods).getStatus().problems().getFirst();
         assertThat(problem.message())
                 .contains("name.fields.raw", "name.copy_to", "properties.title", "parts.type", "dynamic_templates.ids")
                 .contains("index.default_pipeline", "index.analysis.analyzer.default")
@@ -64,7 +66,10 @@ class OldDefinitionTest {
         site.await(ClusterContent.class, goods, "Ready", "True", "Applied");
 
         assertThat(mappings(site, goods + "-2")).isEqualTo(mappings(site, goods + "-1"));
-        assertThat(site.elastic().get("/" + goods + "/_settings").at("/" + goods + "-2/settings/index").fieldNames())
+        assertThat(site.elastic()
+                        .get("/" + goods + "/_settings")
+                        .at("/" + goods + "-2/settings/index")
+                        .fieldNames())
                 .toIterable()
                 .contains("default_pipeline", "analysis")
                 .doesNotContain("max_terms_count");
@@ -84,7 +89,10 @@ class OldDefinitionTest {
         // A copy of this document alone would make the weight a long, and would not map the other fields.
         put(site, "/" + notes + "/_doc/1?refresh", "weight: 2");
 
-        declare(site, notes, "%1$s-2: {copyFrom: %1$s-1, mappings: %2$s, aliases: {%1$s: {}}}".formatted(notes, mappings));
+        declare(
+                site,
+                notes,
+                "%1$s-2: {copyFrom: %1$s-1, mappings: %2$s, aliases: {%1$s: {}}}".formatted(notes, mappings));
         site.await(ClusterContent.class, notes, "Ready", "True", "Applied");
 
         assertThat(mappings(site, notes + "-2")).isEqualTo(mappings(site, notes + "-1"));

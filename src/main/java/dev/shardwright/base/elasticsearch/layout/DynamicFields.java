@@ -72,7 +72,9 @@ public final class DynamicFields {
             List<String> open = OF_FIRST_DOCUMENT.getOrDefault(IndexBodies.typeOf(now), List.of());
             if (IndexBodies.isObject(now)) {
                 addChildren(name + ".", was, now);
-            } else if (!open.isEmpty() && !now.has(open.getFirst()) && now.get(TYPE).equals(was.get(TYPE))) {
+            } else if (!open.isEmpty()
+                    && !now.has(open.getFirst())
+                    && now.get(TYPE).equals(was.get(TYPE))) {
                 open.stream().filter(was::has).forEach(key -> now.putIfAbsent(key, was.get(key)));
             }
         }
@@ -92,8 +94,8 @@ public final class DynamicFields {
                 .flatMap(kind -> forms(name, kind, mode.equals(RUNTIME), isRuntime))
                 .filter(form -> IndexBodies.typeOf(form).equals(IndexBodies.typeOf(was)))
                 .filter(form -> was.propertyStream()
-                        .allMatch(part -> part.getKey().equals(CHILDREN)
-                                || contains(form.path(part.getKey()), part.getValue())))
+                        .allMatch(part ->
+                                part.getKey().equals(CHILDREN) || contains(form.path(part.getKey()), part.getValue())))
                 .findFirst()
                 .map(form -> inNotationOf(was, form));
     }
@@ -109,7 +111,8 @@ public final class DynamicFields {
     private String modeAt(String name) {
         for (int end = name.lastIndexOf('.'); end > 0; end = name.lastIndexOf('.', end - 1)) {
             JsonNode parent = fields.get(name.substring(0, end));
-            if (parent != null && (!IndexBodies.isObject(parent) || !parent.path("enabled").asBoolean(true))) {
+            if (parent != null
+                    && (!IndexBodies.isObject(parent) || !parent.path("enabled").asBoolean(true))) {
                 return "false";
             }
             if (parent != null && parent.has(DYNAMIC)) {
@@ -145,8 +148,8 @@ public final class DynamicFields {
             form.withObject("/fields/keyword").put(TYPE, "keyword").put("ignore_above", 256);
         }
         return kind.name().equals("date") && !form.has("format")
-                ? Stream.concat(
-                        Stream.of(form), dateFormats().map(format -> form.deepCopy().put("format", format)))
+                ? Stream.concat(Stream.of(form), dateFormats().map(format -> form.deepCopy()
+                        .put("format", format)))
                 : Stream.of(form);
     }
 

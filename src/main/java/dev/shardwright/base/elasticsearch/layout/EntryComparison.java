@@ -127,9 +127,9 @@ final class EntryComparison {
                     .filter(part -> !mappings.path(key).has(part.getKey()))
                     .filter(part -> !part.getValue().equals(shown.get(part.getKey())))
                     .filter(part -> !areFields || !becomesIndexed(part.getKey()))
-                    .forEach(part -> lacking.add(new Entry(path + "." + part.getKey(), areFields, () -> group(
-                                    mappings, key)
-                            .set(part.getKey(), part.getValue()))));
+                    .forEach(part ->
+                            lacking.add(new Entry(path + "." + part.getKey(), areFields, () -> group(mappings, key)
+                                    .set(part.getKey(), part.getValue()))));
         }
     }
 
@@ -150,7 +150,8 @@ final class EntryComparison {
             lacking.add(new Entry(
                     "mappings." + TEMPLATES + "." + template.getKey(),
                     false,
-                    () -> mappings.set(TEMPLATES, IndexBodies.byName(old.mappings().path(TEMPLATES), before))));
+                    () -> mappings.set(
+                            TEMPLATES, IndexBodies.byName(old.mappings().path(TEMPLATES), before))));
         }
     }
 
@@ -168,8 +169,8 @@ final class EntryComparison {
         JsonNode was = field.getValue();
         JsonNode now = becomesRuntime(name) ? mappings.path(RUNTIME).get(name) : declaredFields.get(name);
         JsonNode shown = storedFields.get(name);
-        Supplier<ObjectNode> own =
-                () -> now instanceof ObjectNode found ? found : group(place.group().get(), field.getKey());
+        Supplier<ObjectNode> own = () ->
+                now instanceof ObjectNode found ? found : group(place.group().get(), field.getKey());
         boolean isNew = now == null && shown == null;
         // An object is compared part by part, so that each of its fields can be dropped.
         if (isNew && !was.has(CHILDREN)) {
@@ -193,7 +194,8 @@ final class EntryComparison {
             } else if ((!isRetyped || (OF_ANY_TYPE.contains(key) && (isObject || !key.equals("dynamic"))))
                     && !has(now, shown, key, part.getValue())) {
                 Runnable addition = () -> own.get().set(key, part.getValue());
-                lacking.add(new Entry(path + "." + key, isNew, fillsFields || key.equals("dynamic") ? addition : HAS_NO_PLACE));
+                lacking.add(new Entry(
+                        path + "." + key, isNew, fillsFields || key.equals("dynamic") ? addition : HAS_NO_PLACE));
             }
         }
     }

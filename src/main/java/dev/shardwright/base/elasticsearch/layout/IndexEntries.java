@@ -118,9 +118,8 @@ public record IndexEntries(ObjectNode settings, ObjectNode mappings) {
 
     private ObjectNode addedTo(JsonNode declared, Predicate<EntryComparison.Entry> isWanted) {
         EntryComparison comparison = new EntryComparison(this, declared, settings.missingNode());
-        comparison.lacking().stream()
-                .filter(isWanted)
-                .forEach(entry -> entry.addition().run());
+        comparison.lacking().stream().filter(isWanted).forEach(entry -> entry.addition()
+                .run());
         return comparison.declared();
     }
 }

@@ -1,13 +1,13 @@
 package dev.shardwright.migration.documents.plan;
 
-import java.util.Optional;
-import dev.shardwright.base.util.ShortList;
-import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.util.ShortList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds the indices whose copy would lack data, although the documents of both clusters would look equal. */

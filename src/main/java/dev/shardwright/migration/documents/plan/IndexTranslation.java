@@ -1,8 +1,8 @@
 package dev.shardwright.migration.documents.plan;
 
-import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.elasticsearch.layout.ModernMappings;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents.plan;
 
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
 import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import dev.shardwright.base.util.Json;
 import java.util.List;
 import java.util.Map;

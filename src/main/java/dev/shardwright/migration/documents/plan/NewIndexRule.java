@@ -1,13 +1,13 @@
 package dev.shardwright.migration.documents.plan;
 
-import dev.shardwright.base.elasticsearch.layout.IndexBodies;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.base.elasticsearch.layout.DynamicFields;
-import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.elasticsearch.layout.DynamicFields;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
+import dev.shardwright.base.elasticsearch.layout.IndexEntries;
 import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
@@ -34,8 +34,9 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
         CopyRefusalRule.incompleteSource(old, old.mappings())
                 .forEach(why -> reasons.add(why + ". Remove copyFrom, and fill the new index from the original data"));
         CopyRefusalRule.embeddingsInSource(old, old.mappings())
-                .ifPresent(why -> reasons.add(why + ". Remove copyFrom, and fill the new index with _reindex and a script"
-                        + " that replaces each such value by its key text"));
+                .ifPresent(
+                        why -> reasons.add(why + ". Remove copyFrom, and fill the new index with _reindex and a script"
+                                + " that replaces each such value by its key text"));
         if (hasOwnIds(old.settings())) {
             reasons.add(
                     "the documents of an index with this index.mode cannot be copied by their IDs. Remove copyFrom");
@@ -121,7 +122,9 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
     /** The stored mappings of the new index, with the fields of the old one that dynamic mapping brings back. */
     public ObjectNode withDynamicFields(JsonNode stored) {
         return DynamicFields.addedTo(
-                stored instanceof ObjectNode mappings ? mappings : next.mappings().objectNode(),
+                stored instanceof ObjectNode mappings
+                        ? mappings
+                        : next.mappings().objectNode(),
                 IndexEntries.of(old, next.dropped()).mappings());
     }
 

@@ -18,10 +18,8 @@ import java.util.stream.Stream;
  * Finds the roles that allow something on the old index of a copy, and not the same on the new one. An alias does not
  * make up for that: Elasticsearch checks a search with a point in time, a request by query, and a write to the _index
  * of a hit against the index itself.
- *
- * @param dropped the paths in the field drop of the new index
  */
-public record RoleRule(String old, NewIndexBody next, List<String> dropped) {
+public record RoleRule(String old, NewIndexBody next) {
     private static final String ALL = "all";
     private static final String READ = "read";
 
@@ -75,7 +73,7 @@ public record RoleRule(String old, NewIndexBody next, List<String> dropped) {
     }
 
     private boolean isDropped(String role) {
-        return dropped.stream().anyMatch(path -> path.equals("roles") || Wildcards.match(path, "roles." + role));
+        return next.dropped().stream().anyMatch(path -> path.equals("roles") || Wildcards.match(path, "roles." + role));
     }
 
     private boolean changes(JsonNode role) {

@@ -1,15 +1,15 @@
 package dev.shardwright.migration.documents.plan;
 
-import dev.shardwright.base.util.ShortList;
-import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLED_OVER;
 import static dev.shardwright.base.elasticsearch.index.PolicyState.ROLLOVER_ALIAS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.base.elasticsearch.layout.CopiedSettings;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.util.Digest;
+import dev.shardwright.base.util.ShortList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

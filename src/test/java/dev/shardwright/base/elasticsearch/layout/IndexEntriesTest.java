@@ -26,7 +26,9 @@ class IndexEntriesTest {
     /** For a server that shows the new mappings as they are declared. */
     private static String lacking(IndexEntries old, JsonNode declared) {
         ObjectNode stored = json("{}");
-        stored.set("mappings", DynamicFields.addedTo(declared.<ObjectNode>deepCopy().withObject("/mappings"), old.mappings()));
+        stored.set(
+                "mappings",
+                DynamicFields.addedTo(declared.<ObjectNode>deepCopy().withObject("/mappings"), old.mappings()));
         return String.join(" ", old.lackingIn(declared, stored)).replace("mappings.", "");
     }
 
@@ -59,8 +61,10 @@ class IndexEntriesTest {
         ObjectNode declared = json("mappings: " + next);
         assertThat(lacking(entries("{}", old), declared)).isEqualTo(paths);
 
-        assertThat(lacking(entries("{}", old), entries("{}", old).addedTo(declared))).isEmpty();
-        assertThat(lacking(entries("{}", old, ("mappings." + paths.replace(" ", " mappings.")).split(" ", -1)), declared))
+        assertThat(lacking(entries("{}", old), entries("{}", old).addedTo(declared)))
+                .isEmpty();
+        assertThat(lacking(
+                        entries("{}", old, ("mappings." + paths.replace(" ", " mappings.")).split(" ", -1)), declared))
                 .isEmpty();
     }
 
@@ -95,7 +99,8 @@ class IndexEntriesTest {
     void nameWithDotsMovesIntoItsNestedObject() {
         IndexEntries old = entries("{}", "properties: {o: {type: nested, properties: {a: {type: ip}}}}");
 
-        assertThat(old.addedTo(json("mappings: {properties: {o.a: {type: long}}}")).get("mappings"))
+        assertThat(old.addedTo(json("mappings: {properties: {o.a: {type: long}}}"))
+                        .get("mappings"))
                 .isEqualTo(json("properties: {o: {type: nested, properties: {a: {type: long}}}}"));
     }
 
@@ -117,7 +122,8 @@ class IndexEntriesTest {
         ObjectNode declared = json("mappings: " + vector);
 
         assertThat(lacking(old, declared)).isEqualTo("properties.v.index");
-        assertThat(old.addedTo(declared).at("/mappings/properties/v/index").toString()).isEqualTo("false");
+        assertThat(old.addedTo(declared).at("/mappings/properties/v/index").toString())
+                .isEqualTo("false");
     }
 
     @Test
@@ -143,10 +149,14 @@ class IndexEntriesTest {
                 """, "{}");
         ObjectNode declared = json("settings: {sort.field: a, analysis: {analyzer: {changed: {type: simple}}}}");
 
-        assertThat(lacking(old, declared)).isEqualTo("settings.index.analysis.filter.short settings.index.lifecycle.name");
+        assertThat(lacking(old, declared))
+                .isEqualTo("settings.index.analysis.filter.short settings.index.lifecycle.name");
         assertThat(old.addedTo(declared).get("settings").fieldNames())
                 .toIterable()
-                .contains("index.number_of_shards", "index.routing.allocation.require.disk", "index.analysis.filter.short.max")
+                .contains(
+                        "index.number_of_shards",
+                        "index.routing.allocation.require.disk",
+                        "index.analysis.filter.short.max")
                 .doesNotContain("index.sort.order", "index.hidden", "index.max_adjacency_matrix_filters");
     }
 
@@ -156,7 +166,8 @@ class IndexEntriesTest {
 
         assertThat(lacking(entries("{}", old, "mappings.properties.a", "mappings.properties.o"), json("{}")))
                 .isEqualTo("properties.ab");
-        assertThat(lacking(entries("{}", old, "mappings.properties.*"), json("{}"))).isEmpty();
+        assertThat(lacking(entries("{}", old, "mappings.properties.*"), json("{}")))
+                .isEmpty();
     }
 
     @ParameterizedTest

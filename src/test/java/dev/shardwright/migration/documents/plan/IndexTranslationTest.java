@@ -47,8 +47,10 @@ class IndexTranslationTest {
                  'properties': {'o': {'properties': {'plain': {'type': 'dense_vector', 'dims': 2}}},
                    'searched': {'type': 'dense_vector', 'dims': 2, 'index': true, 'similarity': 'cosine'}}}""", "{}");
 
-        assertThat(copy.mappings().at("/properties/o/properties/plain/index").asText()).isEqualTo(index);
-        assertThat(copy.mappings().at("/dynamic_templates/0/all/mapping/index").asText()).isEqualTo(index);
+        assertThat(copy.mappings().at("/properties/o/properties/plain/index").asText())
+                .isEqualTo(index);
+        assertThat(copy.mappings().at("/dynamic_templates/0/all/mapping/index").asText())
+                .isEqualTo(index);
         assertThat(copy.mappings().at("/properties/searched/index").asBoolean()).isTrue();
     }
 
@@ -59,13 +61,17 @@ class IndexTranslationTest {
                         .refusals())
                 .hasSize(refusals)
                 .allMatch(text -> text.contains("embeddings of o.body") && text.contains("Snapshots"));
-        assertThat(of(created, "{'properties': {'body': {'type': 'text'}}}", "{}").refusals()).isEmpty();
+        assertThat(of(created, "{'properties': {'body': {'type': 'text'}}}", "{}")
+                        .refusals())
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"mapping.pattern_text.disable_templating", "downsample.origin.name", "rollup.source.uuid", "source_only"})
+    @CsvSource({"mapping.pattern_text.disable_templating", "downsample.origin.name", "rollup.source.uuid", "source_only"
+    })
     void privateSettingIsNotCopied(String setting) {
-        assertThat(of("9039001", "{}", "{'index." + setting + "': 'true'}").settings()).isEmpty();
+        assertThat(of("9039001", "{}", "{'index." + setting + "': 'true'}").settings())
+                .isEmpty();
     }
 
     @Test

@@ -20,14 +20,7 @@ class RoleRuleTest {
     private static Optional<String> obstacle(String definition, String name, String role) {
         NewIndexBody next = NewIndexBody.of(
                 new NewIndex("shop", "goods-2", FakeContent.json(definition).toString()), FakeContent.json("{}"));
-        return new RoleRule(
-                        "goods-1",
-                        next,
-                        FakeContent.json(definition)
-                                .path("drop")
-                                .valueStream()
-                                .map(JsonNode::asText)
-                                .toList())
+        return new RoleRule("goods-1", next)
                 .obstacle(List.of(Map.<String, JsonNode>entry(name, FakeContent.json(role))));
     }
 
