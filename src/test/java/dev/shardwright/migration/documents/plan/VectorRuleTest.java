@@ -49,8 +49,8 @@ class VectorRuleTest {
     @Test
     void theUserChoosesIfOneSettingCannotKeepAllAnswers() {
         String hidden = "{properties: {v: {type: dense_vector}, a: {properties: {%s}}}}";
-        NewIndexBody next =
-                new NewIndexBody("new", json("{}"), json(hidden.formatted("w: {type: sparse_vector}")), json("{}"));
+        NewIndexBody next = new NewIndexBody(
+                "new", json("{}"), json(hidden.formatted("w: {type: sparse_vector}")), json("{}"), List.of());
         IndexDefinition old = index(9060000, hidden.formatted("w: {type: flattened}"));
 
         assertThat(VectorRule.obstacle(index(9060000, hidden.formatted("")), next))
