@@ -451,7 +451,8 @@ final class DocumentSteps implements CopyMethod {
             answer(progress.problem().get(), task);
             return false;
         }
-        Optional<Message> trouble = copy.trouble(context.now());
+        // So soon after its start, Kubernetes may not show yet that a pod which reports is running.
+        Optional<Message> trouble = hasLogins ? copy.trouble(context.now()) : Optional.empty();
         throw trouble.isPresent()
                 ? new WaitingException(MigrationReason.JobNotRunning, trouble.get())
                 : new WaitingException(

@@ -3,8 +3,8 @@
  * of copying has its package: {@code migration.snapshots} and {@code migration.documents}. The decisions and the status
  * are in {@code migration.plan}.
  *
- * <p>Begin at {@link MigrationWorkflow}. {@link SnapshotSteps} and {@link DocumentSteps} have the steps of one method.
- * Both share {@link StartStep}, {@link CatchUpSteps}, {@link BlockStep}, {@link SwitchSteps} and {@link RollBackSteps}.
+ * <p>Begin at {@link MigrationWorkflow}. Each Migration has one {@link CopyMethod}, and one kind of {@link CutoverSteps}.
+ * All share {@link StartStep}, {@link CatchUpSteps}, {@link BlockStep} and {@link RollBackSteps}.
  * {@link TargetPreparation} copies pipelines, templates and policies.
  */
 package dev.shardwright.migration;

@@ -124,6 +124,9 @@ class CopyWorkersTest {
         assertThat(world.run(30).result()).startsWith("Unknown Copying waiting until the nodes accept");
         assertThat(world.kubernetes.all(Job.class)).hasSize(1);
 
+        world.trouble = order -> Optional.of(CopyReport.State.Working);
+        assertThat(world.run(5).result()).startsWith("Unknown Copying 0 of 6 documents copied");
+
         world.trouble = order -> Optional.empty();
         assertThat(world.run(10).result()).startsWith("True Verified");
     }
