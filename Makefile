@@ -32,12 +32,18 @@ test-full: ## Runs make test with all stories, all cases of each matrix, and the
 
 # The tests run for long enough to gain from the optimizing compiler, which argLine in pom.xml turns off.
 .PHONY: test-here
-test-here: kube browser
+test-here: kube browser elasticsearch
 	@dev/timed compile $(MVN) test-compile
 	@dev/timed tests dev/maven surefire:test -DexcludedGroups=$(or $(WITHOUT),none)$(if $(FULL), -Dtests.all=true,$(COMMA)full) \
 	  -DargLine=-XX:+UseSerialGC -Dtest.times=target/times/classes.txt
 	@. dev/versions && TESTS=KubernetesVersionTest dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 	@head -11 target/times/classes.txt
+
+.PHONY: test-server
+test-server: ## Runs all tests on a real Elasticsearch without Kubernetes, some on each major version: make test-server TESTS=RestoreCoverageTest
+	@dev/require-jdk
+	@$(MVN) test-compile
+	@TESTS='$(TESTS)' dev/test-server
 
 .PHONY: test-kubernetes
 test-kubernetes: kube ## Tests CRDs, manifests, chart and samples on the API server of each supported minor version
@@ -54,7 +60,7 @@ lint: ## Runs shellcheck, ruff, mypy, ESLint and actionlint, checks the format, 
 check: ## Formats, compiles what has changed, and runs the unit tests, in under a minute
 	@dev/require-jdk
 	@dev/stale
-	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation,kube,full \
+	@$(MVN) spotless:apply test -Dmaven.compiler.useIncrementalCompilation=false -Dtest.excluded='dev/shardwright/apiserver/**,dev/shardwright/scripts/**' -DexcludedGroups=simulation,kube,server,full \
 	  -Dshardwright.kube.bin=target/not-in-make-check
 
 .PHONY: simulate
@@ -140,6 +146,11 @@ kube: ## Downloads or builds the programs of Kubernetes and Prometheus that test
 	@dev/require-linux "The API server of the tests"
 	@dev/require-jdk
 	@. dev/versions && dev/cluster build etcd kube-apiserver kubectl promtool helm-$$HELM_3 helm-$$HELM_4 kube-apiserver-$${EARLIER_KUBERNETES%% *}
+
+.PHONY: elasticsearch
+elasticsearch: ## Builds the Elasticsearch that tests run as a plain process
+	@dev/require-jdk
+	@dev/elasticsearch home >/dev/null
 
 .PHONY: browser
 browser: ## Installs Chromium for the tests of the console, if there is no browser

@@ -42,7 +42,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: make test-full WITHOUT=simulation
+      - run: make test-full WITHOUT=simulation,server
+      - run: make test-server
 
   # Fails if a library or a package of the image has a vulnerability of high severity that an update corrects.
   scan:

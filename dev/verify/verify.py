@@ -22,7 +22,7 @@ from times import Times
 
 # These would send the tests to another Kubernetes, or let a part of them count as the whole.
 IGNORED_VARIABLES = {
-    "CLUSTER", "KUBECONFIG", "MAKEFLAGS", "MAVEN_ARGS", "ELASTICSEARCH_VERSIONS",
+    "CLUSTER", "KUBECONFIG", "MAKEFLAGS", "MAVEN_ARGS", "ELASTICSEARCH_VERSIONS", "TEST_ELASTICSEARCH_HOME",
     "TESTS", "WITHOUT", "SEED", "RUNS", "CONTENT_SEED", "CONTENT_STEPS",
 }  # fmt: skip
 

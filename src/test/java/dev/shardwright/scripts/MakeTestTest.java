@@ -23,7 +23,7 @@ class MakeTestTest {
     @BeforeEach
     void create() throws Exception {
         laptop = new Laptop(work);
-        for (String name : "cluster maven require-jdk require-browser test-kubernetes".split(" ", -1)) {
+        for (String name : "cluster elasticsearch maven require-jdk require-browser test-kubernetes".split(" ", -1)) {
             laptop.scripts.script(laptop.checkout + "/dev/" + name, "echo \"" + name + " $*\" >>\"$CALLS\"");
         }
         Files.write(
@@ -76,7 +76,15 @@ class MakeTestTest {
 
         assertThat(laptop.run("make test").code()).isZero();
         assertThat(laptop.calls().lines().map(call -> call.replaceFirst(" .*", "")))
-                .containsExactly("require-jdk", "cluster", "require-browser", "maven", "maven", "test-kubernetes");
+                .containsExactly(
+                        "require-jdk",
+                        "cluster",
+                        "require-browser",
+                        "require-jdk",
+                        "elasticsearch",
+                        "maven",
+                        "maven",
+                        "test-kubernetes");
     }
 
     @Test

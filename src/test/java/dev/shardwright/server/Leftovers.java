@@ -1,50 +1,59 @@
 package dev.shardwright.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.UrlText;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes what tests have left on a server. What the distribution has created by itself stays. */
 record Leftovers(ServerClient elastic) {
     /** The indices and data streams that have this text in their names. */
     void removeIndices(String part) {
-        elastic.get("/_cluster/state/metadata?filter_path=metadata.indices.*.system,metadata.indices.*.state")
-                .at("/metadata/indices")
-                .forEachEntry((index, state) -> {
-                    if (index.contains(part) && !state.path("system").asBoolean()) {
-                        elastic.exchange("PUT", "/" + index + "/_settings", """
-                                {"blocks.metadata": null, "blocks.read_only": null}""");
-                    }
-                });
+        // Only a request with one of these settings alone gets past its block.
+        indices(part).forEach((index, settings) -> Stream.of("metadata", "read_only")
+                .filter(block -> settings.path("blocks").has(block))
+                .forEach(block ->
+                        elastic.send("PUT", "/" + index + "/_settings", "{\"index.blocks." + block + "\": null}")));
         elastic.get("/_data_stream/*?expand_wildcards=all").path("data_streams").forEach(stream -> {
             String name = stream.path("name").asText();
             if (name.contains(part) && !stream.path("system").asBoolean()) {
                 remove("/_data_stream/" + name);
             }
         });
-        elastic.get("/_cluster/state/metadata?filter_path=metadata.indices.*.system,metadata.indices.*.state")
+        indices(part).keySet().forEach(index -> remove("/" + UrlText.of(index)));
+    }
+
+    /** The settings of those that are no system indices. Unlike the API for indices, this works in spite of blocks. */
+    private Map<String, JsonNode> indices(String part) {
+        return elastic.get(
+                        "/_cluster/state/metadata?filter_path=metadata.indices.*.system,metadata.indices.*.settings.index.blocks")
                 .at("/metadata/indices")
-                .forEachEntry((index, state) -> {
-                    if (index.contains(part) && !state.path("system").asBoolean()) {
-                        remove("/" + index);
-                    }
-                });
+                .propertyStream()
+                .filter(index -> index.getKey().contains(part)
+                        && !index.getValue().path("system").asBoolean())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, index -> index.getValue().at("/settings/index")));
     }
 
     /** Also settings, repositories, templates, pipelines, policies and logins. */
     void removeAll() {
         elastic.send("PUT", "/_cluster/settings", """
                 {"persistent": {"cluster.blocks.*": null}, "transient": {"cluster.blocks.*": null}}""");
-        elastic.get("/_cluster/settings?flat_settings=true").forEachEntry((scope, settings) -> settings.fieldNames()
-                .forEachRemaining(name ->
-                        elastic.send("PUT", "/_cluster/settings", "{\"%s\": {\"%s\": null}}".formatted(scope, name))));
-        removeIndices("");
+        // One request resets all of them, because some are valid only together.
+        elastic.send("PUT", "/_cluster/settings", """
+                {"persistent": {"*": null}, "transient": {"*": null}}""");
         elastic.get("/_snapshot/_status")
                 .path("snapshots")
                 .forEach(running ->
                         remove("/_snapshot/" + running.path("repository").asText() + "/"
                                 + running.path("snapshot").asText()));
+        removeIndices("");
         removeEach("/_snapshot");
         removeListed("/_index_template", "index_templates");
         removeListed("/_component_template", "component_templates");
@@ -82,8 +91,16 @@ record Leftovers(ServerClient elastic) {
         }
     }
 
+    /** A snapshot or a restore that was just cancelled can still hold the object. */
     private void remove(String path) {
-        ServerClient.Response response = elastic.exchange("DELETE", path, null);
-        assertThat(response.status()).as("DELETE %s gets %s", path, response).isIn(200, 404);
+        await().dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> {
+                    ServerClient.Response response = elastic.exchange("DELETE", path, null);
+                    assertThat(response.status())
+                            .as("DELETE %s gets %s", path, response)
+                            .isIn(200, 404);
+                });
     }
 }

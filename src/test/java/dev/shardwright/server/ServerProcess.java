@@ -70,7 +70,8 @@ final class ServerProcess {
                 ? Files.createDirectory(folder.resolve("repositories"))
                 : of(Site.CLUSTER).repositories;
         Path config = Files.createDirectory(folder.resolve("config"));
-        Files.writeString(config.resolve("elasticsearch.yml"), SETTINGS.formatted(name, repositories));
+        Files.writeString(
+                config.resolve("elasticsearch.yml"), SETTINGS.formatted(name, repositories) + withoutOwnIndices());
         for (Map.Entry<String, String> file : OperatorLogins.files(password).entrySet()) {
             Files.writeString(config.resolve(file.getKey()), file.getValue());
         }
@@ -95,6 +96,12 @@ final class ServerProcess {
         // The server from Maven Central lacks the module that answers GET /.
         uuid = client.get("/_cluster/state/version").path("cluster_uuid").asText();
         about = client.get("/_nodes/_local/os").path("nodes").elements().next();
+    }
+
+    /** These modules would write to indices at any moment, which a test could not tell from those of a restore. */
+    private static String withoutOwnIndices() {
+        return (Distribution.hasModule("x-pack-ilm") ? "indices.lifecycle.history_index_enabled: false\n" : "")
+                + (Distribution.hasModule("x-pack-deprecation") ? "cluster.deprecation_indexing.enabled: false\n" : "");
     }
 
     private void stop() {

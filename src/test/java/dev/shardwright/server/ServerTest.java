@@ -21,6 +21,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 public @interface ServerTest {
     String TAG = "server";
 
-    /** The tag of tests that {@code make test} leaves to {@code make test-server}. */
-    String FULL = "server-full";
+    /** The tag of tests that {@code make test-server} also runs on each earlier major version. */
+    String EACH_MAJOR = "server-each-major";
 }

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.apiserver.SettableClock;
+import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.kubernetes.status.EventWriter;
+import dev.shardwright.cluster.security.realm.OperatorRole;
 import dev.shardwright.migration.documents.OperatorPod;
 import dev.shardwright.witness.ServerWitness;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +42,7 @@ import java.util.stream.Collectors;
  * <p>Workflows run only while the test waits, and the awaited condition is checked after each write of a status. So
  * a test can stop them in any phase. The pods of Jobs run all the time.
  */
-public final class Site implements AutoCloseable {
+public final class Site implements UserResources, AutoCloseable {
     public static final String CLUSTER = "es";
     /** The ElasticCluster of {@link #other}. */
     public static final String OTHER = "other";
@@ -61,6 +64,8 @@ public final class Site implements AutoCloseable {
     private Consumer<String> beforeEachRequest = method -> {};
     private SiteOperator operator;
     private boolean hasRealPauses;
+    private boolean isIdle;
+    private int kills;
 
     /** @param about the kind and the name of its object */
     public record Event(String about, EventWriter.Type type, String reason, String message) {}
@@ -122,12 +127,14 @@ public final class Site implements AutoCloseable {
     // ---- resources
 
     /** Creates a resource with this spec in YAML, or replaces its spec. Throws what the CRD refuses. */
+    @Override
     public Site apply(String kind, String name, String spec) {
         return apply("apiVersion: shardwright.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec:\n%s"
                 .formatted(kind, name, spec.indent(2)));
     }
 
     /** The same for a whole manifest. */
+    @Override
     public Site apply(String manifest) {
         ObjectNode json = SiteKubernetes.JSON.unmarshal(manifest, ObjectNode.class);
         json.withObjectProperty("metadata").put("namespace", namespace);
@@ -156,20 +163,19 @@ public final class Site implements AutoCloseable {
         kubernetes.patchMetadata(get(kind, name), Map.of(), Collections.singletonMap(key, value));
     }
 
+    @Override
     public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
         return kubernetes.cached(kind, namespace, name);
     }
 
-    public <T extends HasMetadata> T get(Class<T> kind, String name) {
-        return find(kind, name).orElseThrow();
-    }
-
+    @Override
     public <T extends HasMetadata> List<T> all(Class<T> kind) {
         return kubernetes.allCached(kind, namespace);
     }
 
     /** Deletes an object, and waits until it is gone. */
-    public void delete(Class<? extends HasMetadata> kind, String name) {
+    @Override
+    public void delete(Class<? extends CustomResource<?, ?>> kind, String name) {
         String uid = get(kind, name).getMetadata().getUid();
         beginDeletion(kind, name);
         until(kind.getSimpleName() + " " + name + " gone", () -> find(kind, name)
@@ -179,6 +185,15 @@ public final class Site implements AutoCloseable {
 
     public void beginDeletion(Class<? extends HasMetadata> kind, String name) {
         kubernetes.delete(get(kind, name));
+    }
+
+    /** Deletes what the resource owns at once, as a deletion in the foreground does. */
+    public void deleteInForeground(Class<? extends CustomResource<?, ?>> kind, String name) {
+        HasMetadata owner = get(kind, name);
+        kubernetes.objects().stream()
+                .filter(object -> object.hasOwnerReferenceFor(owner))
+                .forEach(kubernetes::delete);
+        delete(kind, name);
     }
 
     /** The condition, if the status has it for the current spec. */
@@ -199,6 +214,7 @@ public final class Site implements AutoCloseable {
     // ---- waits
 
     /** Waits until a condition has this status and reason for the current spec. The witness checks a green one. */
+    @Override
     public Condition await(
             Class<? extends CustomResource<?, ? extends HasConditions>> kind,
             String name,
@@ -231,9 +247,11 @@ public final class Site implements AutoCloseable {
     }
 
     /** Runs the operator until the condition is true. An exception of the condition counts as false. */
+    @Override
     public void until(String what, BooleanSupplier condition) {
         Instant end = Instant.now().plus(LIMIT);
         RuntimeException last = null;
+        isIdle = false;
         while (Instant.now().isBefore(end)) {
             try {
                 if (condition.getAsBoolean()) {
@@ -243,9 +261,14 @@ public final class Site implements AutoCloseable {
             } catch (RuntimeException e) {
                 last = e;
             }
+            if (operator.isKilled()) {
+                kills++;
+                restartOperator();
+            }
             users.reconcile();
             pods.reconcile();
-            if (!operator.step()) {
+            isIdle = !operator.step();
+            if (isIdle) {
                 LockSupport.parkNanos(IDLE.toNanos());
             }
         }
@@ -272,6 +295,7 @@ public final class Site implements AutoCloseable {
     // ---- the operator
 
     /** The time of the operator. */
+    @Override
     public Instant now() {
         return clock.instant();
     }
@@ -279,6 +303,12 @@ public final class Site implements AutoCloseable {
     /** Moves the clock of the operator forward. That of the server stays. */
     public void skip(Duration time) {
         clock.set(now().plus(time));
+        isIdle = false;
+    }
+
+    /** For the condition of a wait: whether all workflows pause, and have seen each change. */
+    public boolean isIdle() {
+        return isIdle;
     }
 
     /** From now on, each pause of a workflow takes its whole time. */
@@ -290,6 +320,21 @@ public final class Site implements AutoCloseable {
     public void restartOperator() {
         operator.close();
         startOperator();
+    }
+
+    /** Kills the operator when Elasticsearch has carried out this number of further requests, and starts another one. */
+    public void killOperatorAfter(int requests) {
+        operator.killAfter(requests);
+    }
+
+    /** How often {@link #killOperatorAfter} has killed it. */
+    public int kills() {
+        return kills;
+    }
+
+    /** The address of {@value #CLUSTER}, and the login that the operator has there with these further roles. */
+    public Target operatorLogin(OperatorRole... roles) {
+        return ServerProcess.of(CLUSTER).forOperator(Set.of(roles));
     }
 
     /**

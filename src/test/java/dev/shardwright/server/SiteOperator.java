@@ -4,6 +4,7 @@ import dev.shardwright.api.HasConditions;
 import dev.shardwright.base.connection.ConnectionPool;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.workflow.StoppedException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.content.ContentWorkflows;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -44,6 +46,7 @@ final class SiteOperator implements AutoCloseable {
     /** By the UID of the resource, in the order of their next turns. */
     private final SequencedMap<String, WorkflowTask<?, ?>> tasks = new LinkedHashMap<>();
 
+    private final AtomicInteger requestsLeft = new AtomicInteger(Integer.MAX_VALUE);
     private long seenVersion = -1;
 
     /** @param beforeRequest called with the name of each method of the client for Elasticsearch */
@@ -76,11 +79,24 @@ final class SiteOperator implements AutoCloseable {
                     return observed(result, method.invoke(client, values));
                 }
                 beforeRequest.accept(method.getName());
-                return method.invoke(client, values);
+                Object answer = method.invoke(client, values);
+                requestsLeft.decrementAndGet();
+                if (isKilled()) {
+                    throw new StoppedException();
+                }
+                return answer;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
         }));
+    }
+
+    void killAfter(int requests) {
+        requestsLeft.set(requests);
+    }
+
+    boolean isKilled() {
+        return requestsLeft.get() <= 0;
     }
 
     /** The class of a kind that has workflows. */

@@ -21,7 +21,10 @@ final class Sites implements ParameterResolver, ExecutionCondition {
     @Override
     public Site resolveParameter(ParameterContext parameter, ExtensionContext context) {
         boolean isWhole = AnnotationSupport.isAnnotated(context.getRequiredTestClass(), WholeCluster.class);
-        return context.getStore(STORE).getOrComputeIfAbsent(Site.class, key -> new Site(isWhole), Site.class);
+        Site site = context.getStore(STORE).getOrComputeIfAbsent(Site.class, key -> new Site(isWhole), Site.class);
+        // The log of the server has the namespace in its names.
+        System.out.println(site.now() + " " + site.namespace() + ": " + context.getUniqueId());
+        return site;
     }
 
     @Override

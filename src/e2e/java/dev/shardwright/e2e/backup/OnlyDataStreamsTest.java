@@ -3,8 +3,8 @@ package dev.shardwright.e2e.backup;
 import static dev.shardwright.e2e.harness.Changes.A_FEW_NODES;
 import static dev.shardwright.e2e.harness.Changes.applyAndWait;
 import static dev.shardwright.e2e.harness.Changes.restarted;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.DOCUMENTS;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.STREAM;
+import static dev.shardwright.server.IndicesInUse.DOCUMENTS;
+import static dev.shardwright.server.IndicesInUse.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;

@@ -3,6 +3,7 @@ package dev.shardwright.e2e.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.e2e.harness.clients.PodHttp;
+import dev.shardwright.server.ElasticRequests;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -11,15 +12,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Sends requests to the nodes of an Elasticsearch cluster. */
-public final class Elastic implements AutoCloseable {
-    private static final int BULK_SIZE = 5000;
-    private static final int BULK_BYTES = 6_000_000;
-
+public final class Elastic implements ElasticRequests, AutoCloseable {
     private final Supplier<List<Pod>> pods;
     private final Supplier<PodHttp> http;
     private PodHttp connected;
@@ -58,10 +55,7 @@ public final class Elastic implements AutoCloseable {
     }
 
     /** The response of the first ready node that answers successfully. */
-    public JsonNode get(String path) {
-        return json(sendToAnyNode("GET", path, null));
-    }
-
+    @Override
     public JsonNode send(String method, String path, String body) {
         return json(sendToAnyNode(method, path, body));
     }
@@ -121,27 +115,6 @@ public final class Elastic implements AutoCloseable {
         }
     }
 
-    /** Indexes this number of documents. If the index does not exist, Elasticsearch creates it with one replica. */
-    public void index(String index, int documents) {
-        index(index, documents, i -> "{\"n\":" + i + "}");
-    }
-
-    /** Indexes the documents that the function returns. The argument of the function is the document id. */
-    public void index(String index, int documents, IntFunction<String> document) {
-        for (int next = 0; next < documents; ) {
-            StringBuilder body = new StringBuilder();
-            for (int end = Math.min(documents, next + BULK_SIZE); next < end && body.length() < BULK_BYTES; next++) {
-                body.append("{\"index\":{\"_id\":\"" + next + "\"}}\n" + document.apply(next) + "\n");
-            }
-            JsonNode answer = send("POST", "/" + index + "/_bulk", body.toString());
-            if (answer.path("errors").asBoolean(true)) {
-                throw new IllegalStateException("bulk request failed: "
-                        + answer.findValues("error").stream().findFirst());
-            }
-        }
-        send("POST", "/" + index + "/_refresh", null);
-    }
-
     /** The cluster settings for the disk watermarks, for example 97%. For null, the default applies again. */
     public static String diskWatermarks(String low, String high, String floodStage) {
         return """
@@ -153,11 +126,6 @@ public final class Elastic implements AutoCloseable {
 
     private static String quoted(String value) {
         return value == null ? "null" : "\"" + value + "\"";
-    }
-
-    public long count(String index) {
-        send("POST", "/" + index + "/_refresh", null);
-        return get("/" + index + "/_count").path("count").asLong(-1);
     }
 
     private String sendToAnyNode(String method, String path, String body) {

@@ -1,24 +1,33 @@
 package dev.shardwright.e2e.harness;
 
+import dev.shardwright.api.HasConditions;
+import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.Snapshot;
+import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.e2e.harness.run.ClassRun;
+import dev.shardwright.server.UserResources;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The custom resources in one namespace, such as Snapshots and Restores, as a user sees them. */
-public final class Resources {
+public final class Resources implements UserResources {
     private static final String API = "shardwright.dev/v1alpha1";
+    private static final Duration SOON = Duration.ofMinutes(4);
 
     private final TestNamespace namespace;
 
@@ -26,15 +35,15 @@ public final class Resources {
         this.namespace = namespace;
     }
 
-    /** Applies a resource with this spec, in YAML. */
+    @Override
     public Resources apply(String kind, String name, String spec) {
         namespace.apply("apiVersion: %s\nkind: %s\nmetadata:\n  name: %s\nspec:\n%s"
                 .formatted(API, kind, name, spec.indent(2)));
         return this;
     }
 
-    /** The resource, if it exists. */
-    public <R extends CustomResource<?, ?>> Optional<R> find(Class<R> kind, String name) {
+    @Override
+    public <R extends HasMetadata> Optional<R> find(Class<R> kind, String name) {
         return Optional.ofNullable(namespace
                 .client()
                 .resources(kind)
@@ -43,8 +52,44 @@ public final class Resources {
                 .get());
     }
 
-    public <R extends CustomResource<?, ?>> R get(Class<R> kind, String name) {
-        return find(kind, name).orElseThrow();
+    @Override
+    public Resources apply(String manifest) {
+        namespace.apply(manifest);
+        return this;
+    }
+
+    @Override
+    public void delete(Class<? extends CustomResource<?, ?>> kind, String name) {
+        delete(kind, name, SOON);
+    }
+
+    @Override
+    public Condition await(
+            Class<? extends CustomResource<?, ? extends HasConditions>> kind,
+            String name,
+            String type,
+            String status,
+            String reason) {
+        return await(kind, name, type, status, reason, SOON);
+    }
+
+    @Override
+    public void until(String what, BooleanSupplier condition) {
+        Waiting.until(what, SOON, this::states, condition::getAsBoolean);
+    }
+
+    /** The conditions of the resources for which the helpers of both layers wait. */
+    private String states() {
+        return Stream.of(SnapshotSchedule.class, Snapshot.class, Restore.class, IndexLifecycle.class)
+                .flatMap(kind -> all(kind).stream()
+                        .map(resource -> resource.getMetadata().getName())
+                        .map(name -> name + " " + state(kind, name, "")))
+                .collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
     }
 
     /** Deletes the resource and waits until it no longer exists. */
@@ -129,8 +174,8 @@ public final class Resources {
                 .waitUntilCondition(r -> r != null && wanted.test(r), atMost.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** All resources of a kind. */
-    public <R extends CustomResource<?, ?>> List<R> all(Class<R> kind) {
+    @Override
+    public <R extends HasMetadata> List<R> all(Class<R> kind) {
         return namespace
                 .client()
                 .resources(kind)
@@ -141,28 +186,6 @@ public final class Resources {
 
     /** The condition, if the status has it. */
     public Optional<Condition> condition(Class<? extends CustomResource<?, ?>> kind, String name, String type) {
-        return find(kind, name).flatMap(r -> Conditions.find(conditions(r), type));
-    }
-
-    /** A one-line summary of the condition of this type, or of all conditions if the type is empty. */
-    public String state(Class<? extends CustomResource<?, ?>> kind, String name, String type) {
-        return find(kind, name)
-                .map(r -> conditions(r).stream()
-                        .filter(c -> type.isEmpty() || c.getType().equals(type))
-                        .map(c -> c.getType() + "=" + c.getStatus() + " " + c.getReason() + ": " + c.getMessage())
-                        .toList()
-                        .toString())
-                .orElse("not there");
-    }
-
-    private static List<Condition> conditions(CustomResource<?, ?> resource) {
-        GenericKubernetesResource plain =
-                Serialization.unmarshal(Serialization.asJson(resource), GenericKubernetesResource.class);
-        List<Map<String, Object>> conditions = plain.get("status", "conditions");
-        return conditions == null
-                ? List.of()
-                : conditions.stream()
-                        .map(c -> Serialization.unmarshal(Serialization.asJson(c), Condition.class))
-                        .toList();
+        return find(kind, name).flatMap(r -> Conditions.find(UserResources.conditions(r), type));
     }
 }

@@ -1,9 +1,9 @@
 package dev.shardwright.e2e.restore;
 
-import static dev.shardwright.e2e.harness.run.ClusterInUse.DOCUMENTS;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.LOCKED;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.SHRUNK;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.STREAM;
+import static dev.shardwright.server.IndicesInUse.DOCUMENTS;
+import static dev.shardwright.server.IndicesInUse.LOCKED;
+import static dev.shardwright.server.IndicesInUse.SHRUNK;
+import static dev.shardwright.server.IndicesInUse.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Restore;

@@ -66,8 +66,7 @@ class OverwriteInUseTest {
         api.send("PUT", "/orders-000001", """
                 {"settings": {"number_of_replicas": 0}, "aliases": {"orders": {"is_write_index": true}}}
                 """);
-        Stream.of("events-old", "events-busy", "events-left", "events-again", "orders")
-                .forEach(name -> write(name, 20));
+        Stream.of("events-old", "events-busy", "orders").forEach(name -> write(name, 20));
         resources.apply("Snapshot", "all", "repositoryRef: {name: backups}");
         resources.await(Snapshot.class, "all", "Succeeded", "True", "Completed", SOON);
     }
@@ -103,42 +102,6 @@ class OverwriteInUseTest {
         assertThat(api.count("orders")).isEqualTo(21);
         cluster.awaitGreen();
         resources.await(ElasticUser.class, "app", "Ready", "True", "Available", SOON);
-    }
-
-    @Test
-    @DisplayName("Restore in place: the printed request adds a deleted backing index to its data stream again")
-    void indexThatHasLeft() {
-        String index = first("events-left");
-        api.send("POST", "/events-left/_rollover", null);
-        write("events-left", 30);
-        assertThat(restore("whole", IN_PLACE + "indices: [events-left]", "False", "IndexConflict"))
-                .contains("Overwrite: " + index + ". ");
-        api.send("DELETE", "/" + index, null);
-
-        sendPrinted(restore("left", IN_PLACE + "indices: [" + index + "]", "True", "Verified"));
-
-        assertThat(api.count("events-left")).isEqualTo(50);
-    }
-
-    @Test
-    @DisplayName(
-            "Restore in place: a data stream that was created again keeps its documents, and gets the earlier ones")
-    void streamThatWasCreatedAgain() {
-        String index = first("events-again");
-        api.send("DELETE", "/_data_stream/events-again", null);
-        write("events-again", 30);
-        String indices = "indices: [" + index + "]\n";
-
-        if (first("events-again").equals(index)) {
-            String advice = restore("again", IN_PLACE + indices, "False", "IndexConflict");
-            restore("beside", indices + "rename: {pattern: .+, replacement: earlier}", "True", "Verified");
-            sendPrinted(advice.replace("<new name>", "earlier"));
-        } else {
-            // After midnight, the new index has another name.
-            sendPrinted(restore("again", IN_PLACE + indices, "True", "Verified"));
-        }
-
-        assertThat(api.count("events-again")).isEqualTo(50);
     }
 
     private static void damage(List<String> indices) {
@@ -195,11 +158,5 @@ class OverwriteInUseTest {
         return resources
                 .await(Restore.class, name, "Succeeded", status, reason, SOON)
                 .getMessage();
-    }
-
-    private static void sendPrinted(String message) {
-        String[] request = message.substring(message.indexOf("POST "), message.lastIndexOf('}') + 1)
-                .split(" ", 3);
-        api.send(request[0], request[1], request[2]);
     }
 }

@@ -23,7 +23,7 @@ class CopyOfAnIndexTest {
         site.apply("ClusterContent", goods, "clusterRef: {name: es}\nindices: {" + second.formatted(goods) + "}");
         site.await(ClusterContent.class, goods, "Ready", "True", "Applied");
 
-        assertThat(site.elastic().get("/_alias/" + goods).fieldNames())
+        assertThat(site.elastic().get("/" + goods + "/_alias").fieldNames())
                 .toIterable()
                 .containsExactly(goods + "-2");
         assertThat(site.elastic()

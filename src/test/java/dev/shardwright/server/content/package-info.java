@@ -1,2 +1,2 @@
-/** ClusterContents and their copies of indices. */
+/** ClusterContents and their copies of indices. Begin at {@link CopyOfAnIndexTest}. */
 package dev.shardwright.server.content;

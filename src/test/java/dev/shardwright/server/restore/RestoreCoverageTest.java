@@ -1,8 +1,8 @@
-package dev.shardwright.e2e.restore;
+package dev.shardwright.server.restore;
 
-import static dev.shardwright.e2e.harness.run.ClusterInUse.DOCUMENTS;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.SHRUNK;
-import static dev.shardwright.e2e.harness.run.ClusterInUse.STREAM;
+import static dev.shardwright.server.IndicesInUse.DOCUMENTS;
+import static dev.shardwright.server.IndicesInUse.SHRUNK;
+import static dev.shardwright.server.IndicesInUse.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Mismatch;
@@ -10,56 +10,37 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.VerificationResult;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.run.ClusterInUse;
-import java.time.Duration;
+import dev.shardwright.server.IndicesInUse;
+import dev.shardwright.server.NeedsModules;
+import dev.shardwright.server.ServerClient;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Restores of data streams, features and the global state. Each one reports all indices that it creates. */
-@EndToEnd
-@Tag("full")
-@Execution(ExecutionMode.SAME_THREAD)
+@ServerTest
+@WholeCluster
 @DisplayName("What a Restore covers")
 class RestoreCoverageTest {
-    private static final Duration SOON = Duration.ofMinutes(3);
 
-    private static Cluster cluster;
-    private static Resources resources;
-    private static Elastic api;
+    private static Site site;
+    private static ServerClient api;
 
     @BeforeAll
-    static void cluster(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("coverage");
-        resources = new Resources(namespace);
-        cluster = namespace
-                .apply(SharedFolder.in(namespace)
-                        .mountedBy(ClusterManifest.load("single").withoutOwnIndices()))
-                .awaitGreen();
-        ClusterInUse.fill(cluster);
-        api = cluster.elastic();
-        resources.apply(
+    static void cluster(Site given) {
+        site = given;
+        IndicesInUse.fill(site);
+        api = site.elastic();
+        site.apply(
                 "SnapshotRepository",
                 "backups",
-                "clusterRef: {name: single}\nfs: {location: " + SharedFolder.PATH + "}");
+                "clusterRef: {name: es}\nfs: {location: " + site.folder("backups") + "}");
     }
 
     @Test
@@ -68,7 +49,7 @@ class RestoreCoverageTest {
         api.index("orders", 3);
         String name = snapshot("stream", "indices: [" + STREAM + ", orders]\nincludeGlobalState: false");
         String byName =
-                "repositoryRef: {name: backups}\nsnapshot: " + name + "\ncompareWith: {clusterRef: {name: single}}\n";
+                "repositoryRef: {name: backups}\nsnapshot: " + name + "\ncompareWith: {clusterRef: {name: es}}\n";
 
         for (var source : Map.of("with", "snapshotRef: {name: stream}\n", "without", byName)
                 .entrySet()) {
@@ -87,7 +68,7 @@ class RestoreCoverageTest {
     @Test
     @DisplayName("What a Restore covers: a data stream in a snapshot that the operator did not take")
     void snapshotOfAnotherClient() {
-        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+        site.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");
         api.send(
                 "PUT",
                 "/_snapshot/backups/by-hand?wait_for_completion=true",
@@ -96,7 +77,7 @@ class RestoreCoverageTest {
         assertThat(restore("by-hand", """
                 repositoryRef: {name: backups}
                 snapshot: by-hand
-                compareWith: {clusterRef: {name: single}}
+                compareWith: {clusterRef: {name: es}}
                 rename: {pattern: (.+), replacement: hand-$1}
                 """, "Verified")).hasSize(2).contains("hand-" + SHRUNK);
     }
@@ -109,14 +90,13 @@ class RestoreCoverageTest {
 
         assertThat(restore("feature", "snapshotRef: {name: feature}\nfeatureStates: [security]", "StateRestored"))
                 .contains(".security-7");
-        Waiting.until(
-                "the role", SOON, () -> "", () -> api.get("/_security/role").has("shop"));
+        site.until("the role", () -> api.get("/_security/role").has("shop"));
     }
 
     @Test
     @DisplayName("What a Restore covers: a feature whose index no request may name")
+    @NeedsModules(NeedsModules.TEST_PLUGIN)
     void featureWithAReservedIndex() {
-        Assumptions.assumeTrue(ClusterInUse.HAS_GEOIP, "needs the geoip databases, which cannot be downloaded");
         snapshot("geoip", "indices: ['-*']");
 
         assertThat(restore(
@@ -139,21 +119,21 @@ class RestoreCoverageTest {
                         "StateRestored"))
                 .isEmpty();
         assertThat(api.get("/_index_template/lost").findValuesAsText("name")).containsExactly("lost");
-        cluster.await("Ready", "True", SOON);
+        assertThat(api.get("/_cluster/health").path("status").asText()).isNotEqualTo("red");
     }
 
     /** Takes a Snapshot, and returns its name in the repository. */
     private static String snapshot(String name, String spec) {
-        resources.apply("Snapshot", name, "repositoryRef: {name: backups}\n" + spec);
-        resources.await(Snapshot.class, name, "Succeeded", "True", "Completed", SOON);
-        return resources.get(Snapshot.class, name).getStatus().snapshot();
+        site.apply("Snapshot", name, "repositoryRef: {name: backups}\n" + spec);
+        site.await(Snapshot.class, name, "Succeeded", "True", "Completed");
+        return site.get(Snapshot.class, name).getStatus().snapshot();
     }
 
     /** Runs a Restore, and returns the indices that are new. They must be those that were verified or listed. */
     private static List<String> restore(String name, String spec, String reason) {
         Map<String, String> before = indicesByUuid();
-        resources.apply("Restore", name, spec);
-        resources.await(Restore.class, name, "Succeeded", "True", reason, SOON);
+        site.apply("Restore", name, spec);
+        site.await(Restore.class, name, "Succeeded", "True", reason);
         Map<String, String> created = indicesByUuid();
         created.keySet().removeAll(before.keySet());
 
@@ -165,7 +145,7 @@ class RestoreCoverageTest {
     }
 
     private static VerificationResult result(String restore) {
-        return resources.get(Restore.class, restore).getStatus().verification();
+        return site.get(Restore.class, restore).getStatus().verification();
     }
 
     private static Map<String, String> indicesByUuid() {

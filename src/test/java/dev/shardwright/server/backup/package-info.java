@@ -1,0 +1,2 @@
+/** Repositories, snapshots, schedules and drills. Begin at {@link BackupsOutliveResourcesTest}. */
+package dev.shardwright.server.backup;

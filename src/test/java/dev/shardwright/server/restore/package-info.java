@@ -1,0 +1,2 @@
+/** Restores into one node. Begin at {@link RestoreCoverageTest}. */
+package dev.shardwright.server.restore;
