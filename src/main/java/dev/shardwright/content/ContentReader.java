@@ -40,6 +40,11 @@ record ContentReader(TargetCluster cluster) {
                         .isEmpty();
     }
 
+    boolean hasAlias(String index) {
+        return cluster.require(api -> api.contentApi().aliasesOf(List.of(index))).values().stream()
+                .anyMatch(aliases -> !aliases.isEmpty());
+    }
+
     private static Stream<ObjectId> ids(Declared declared, ContentRecord record) {
         return Stream.concat(declared.bodies().keySet().stream(), record.ids().stream())
                 .distinct();

@@ -105,7 +105,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         }
         Observed observed = reader.read(declared, owners.own(), fileRoles, references.copies(run.resource()));
         ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING)
-                .withEdits(declared, observed, reader::isIndexName);
+                .withEdits(declared, observed, reader::isIndexName, reader::hasAlias);
         CopyMigrations copies = new CopyMigrations(run.resource(), declared, owners, observed.indices());
         copies.surplus().forEach(copy -> references.endCopy(run.resource(), copy));
         copies.relimited().forEach(copy -> references.changeCopy(copy.getKey(), copy.getValue()));
@@ -170,7 +170,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         ContentPlan rest = ContentPlan.of(
                         declared, spec().deletionPolicy(), owners.with(plan.record()), after, writer.written())
                 .withFailures(writer.failures())
-                .withEdits(declared, after, reader::isIndexName);
+                .withEdits(declared, after, reader::isIndexName, reader::hasAlias);
         return SynonymRule.remembering(writer.synonyms().refusals(), rest, declared, after);
     }
 

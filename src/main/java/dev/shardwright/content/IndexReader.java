@@ -65,7 +65,7 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
         }
         Map<String, AliasedIndex> aliased = byName(List.copyOf(open), ContentApi::indicesWith);
         aliased.forEach((name, index) -> options.computeIfAbsent(name, unread -> withUnknownOptions(index)));
-        options.putAll(byName(marked(existing), ContentApi::aliasesOf));
+        options.putAll(byName(marked(existing, copies), ContentApi::aliasesOf));
         Map<String, String> writes = writes(open, options, existing);
         // The edit that copies the present index of an alias needs its definition.
         existing.putAll(byName(
@@ -84,14 +84,16 @@ record IndexReader(TargetCluster cluster, Map<String, JsonNode> declared, Conten
     }
 
     /**
-     * The indices that have the marker of a copy, and whose metadata can be read. Their aliases are needed, because
-     * these show how far that copy is.
+     * The indices that are being copied or have the marker of a copy, and whose metadata can be read. Their aliases are
+     * needed, because these show how far that copy is.
      */
-    private static List<String> marked(Map<String, StoredIndex> existing) {
+    private static List<String> marked(Map<String, StoredIndex> existing, List<Migration> copies) {
         return existing.keySet().stream()
                 .filter(name -> !existing.get(name).hidesMetadata())
                 .filter(name -> Stream.of(CopyMarkers.COPY_FROM, CopyMarkers.COPY_TO)
-                        .anyMatch(existing.get(name).settings()::containsKey))
+                                .anyMatch(existing.get(name).settings()::containsKey)
+                        || copies.stream()
+                                .anyMatch(copy -> copy.getSpec().indices().contains(name)))
                 .toList();
     }
 

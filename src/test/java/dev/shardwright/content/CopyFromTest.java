@@ -494,6 +494,30 @@ class CopyFromTest {
                 .containsExactly("index.default_pipeline", "index.number_of_shards");
     }
 
+    /** With that alias, the switch deletes the old index. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void editMakesTheOldNameAnAliasOnlyIfTheIndexHasNone(boolean isCopyDeclared, boolean hasAlias) {
+        String plain = "orders-1: {mappings: {properties: {price: {type: %s}}}}";
+        declare(plain.formatted("keyword"));
+        if (hasAlias) {
+            index("orders-1").aliases.put("orders", FakeContent.json("{}"));
+        }
+
+        if (isCopyDeclared) {
+            declare("orders-2: {copyFrom: orders-1}");
+            report("""
+                    checks: {obstacles: [It lacks entries.]}
+                    conditions: [{type: Succeeded, status: Unknown}, {type: Stalled, status: 'True'}]""");
+            world.settle();
+        } else {
+            declare(plain.formatted("long"));
+        }
+
+        assertThat(printedEdit().get("orders-2").path("aliases").has("orders-1"))
+                .isEqualTo(!hasAlias);
+    }
+
     @Test
     void wayBackDropsWhatOnlyTheLaterIndexHas() {
         copyAndSwitch();

@@ -76,8 +76,10 @@ public record ContentPlan(
      * This plan with the edit that declares a new index for each problem that needs one.
      *
      * @param exists whether the cluster has an index, an alias or a data stream of a name
+     * @param hasAlias whether the index of a name has an alias
      */
-    public ContentPlan withEdits(Declared declared, Observed observed, Predicate<String> exists) {
+    public ContentPlan withEdits(
+            Declared declared, Observed observed, Predicate<String> exists, Predicate<String> hasAlias) {
         List<ObjectFinding> all = problems.stream()
                 .map(problem -> problem.reason() == ContentReason.NeedsNewIndex
                         ? NewIndexEdit.addedTo(
@@ -86,7 +88,8 @@ public record ContentPlan(
                                 Optional.ofNullable(observed.indices()
                                         .existing()
                                         .get(problem.id().name())),
-                                name -> declared.has(Section.Indices.named(name)) || exists.test(name))
+                                name -> declared.has(Section.Indices.named(name)) || exists.test(name),
+                                hasAlias.test(problem.id().name()))
                         : problem)
                 .toList();
         return new ContentPlan(changes, all, warnings, record);

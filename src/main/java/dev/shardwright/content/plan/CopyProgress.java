@@ -18,6 +18,7 @@ import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Observed;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reports the Migration that fills an index as findings about that index. */
@@ -101,7 +102,11 @@ record CopyProgress(ObjectId id, JsonNode body, String source, Observed.Indices 
 
     private String edit() {
         return NewIndexEdit.completing(
-                id.name(), source, body, Optional.ofNullable(indices.existing().get(source)));
+                id.name(),
+                source,
+                body,
+                Optional.ofNullable(indices.existing().get(source)),
+                !indices.aliases().getOrDefault(source, Map.of()).isEmpty());
     }
 
     private ObjectFinding copying(String step) {

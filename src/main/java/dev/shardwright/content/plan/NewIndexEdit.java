@@ -28,10 +28,18 @@ final class NewIndexEdit {
 
     private NewIndexEdit() {}
 
-    /** The entry for a declared copy that has stopped: with all that its source has, unless it is dropped. */
-    static String completing(String name, String source, JsonNode declared, Optional<StoredIndex> old) {
+    /**
+     * The entry for a declared copy that has stopped: with all that its source has, unless it is dropped.
+     *
+     * @param hasAlias whether the source has one. Otherwise its name must become one, for which the switch deletes it
+     */
+    static String completing(
+            String name, String source, JsonNode declared, Optional<StoredIndex> old, boolean hasAlias) {
         List<String> dropped = IndexEntries.dropped(declared);
-        return of(name, source, declared, entries(old, dropped).addedTo(declared), old, dropped);
+        JsonNode aliases = hasAlias || !declared.path("aliases").isEmpty()
+                ? declared.path("aliases")
+                : Bodies.empty().set(source, Bodies.empty());
+        return of(name, source, aliases, entries(old, dropped).addedTo(declared), old, dropped);
     }
 
     /**
@@ -41,15 +49,20 @@ final class NewIndexEdit {
     static String returning(
             String name, String source, JsonNode declared, Optional<StoredIndex> earlier, Optional<StoredIndex> old) {
         ObjectNode body = entries(earlier, List.of()).addedTo(declared);
-        return of(name, source, declared, entries(old, List.of()).fieldsAddedTo(body), old, List.of());
+        return of(
+                name, source, declared.path("aliases"), entries(old, List.of()).fieldsAddedTo(body), old, List.of());
     }
 
     /** A problem that only a new index can solve, with the edit that declares it. */
     static ObjectFinding addedTo(
-            ObjectFinding problem, JsonNode declared, Optional<StoredIndex> index, Predicate<String> isTaken) {
+            ObjectFinding problem,
+            JsonNode declared,
+            Optional<StoredIndex> index,
+            Predicate<String> isTaken,
+            boolean hasAlias) {
         String old = problem.id().name();
-        return problem.withEdit(
-                completing(IndexBodies.freeNameAfter(old, isTaken), old, CopyFrom.removedFrom(declared), index));
+        return problem.withEdit(completing(
+                IndexBodies.freeNameAfter(old, isTaken), old, CopyFrom.removedFrom(declared), index, hasAlias));
     }
 
     private static IndexEntries entries(Optional<StoredIndex> index, List<String> dropped) {
@@ -64,7 +77,7 @@ final class NewIndexEdit {
     private static String of(
             String name,
             String source,
-            JsonNode declared,
+            JsonNode aliases,
             ObjectNode body,
             Optional<StoredIndex> old,
             List<String> dropped) {
@@ -76,11 +89,7 @@ final class NewIndexEdit {
         entry.set("mappings", MappingRule.withoutRemovals(body.path("mappings")));
         dropped.forEach(drop::add);
         entries(old, dropped).lackingIn(entry, MissingNode.getInstance()).forEach(drop::add);
-        entry.set(
-                "aliases",
-                declared.path("aliases").isEmpty()
-                        ? Bodies.empty().set(source, Bodies.empty())
-                        : declared.get("aliases"));
+        entry.set("aliases", aliases.isObject() ? aliases : Bodies.empty());
         entry.properties()
                 .removeIf(part ->
                         part.getValue().isContainerNode() && part.getValue().isEmpty());

@@ -52,7 +52,11 @@ public final class DynamicFields {
     public static ObjectNode addedTo(ObjectNode stored, JsonNode old) {
         DynamicFields next = new DynamicFields(stored.deepCopy());
         next.addChildren("", old, next.mappings);
-        old.path(RUNTIME).properties().forEach(field -> next.formOf(field.getKey(), field.getValue(), true)
+        old.path(RUNTIME).properties().forEach(field -> next.formOf(
+                        field.getKey(),
+                        field.getKey().substring(field.getKey().lastIndexOf('.') + 1),
+                        field.getValue(),
+                        true)
                 .ifPresent(form -> next.mappings.withObjectProperty(RUNTIME).set(field.getKey(), form)));
         return next.mappings;
     }
@@ -61,7 +65,7 @@ public final class DynamicFields {
         for (Map.Entry<String, JsonNode> field : oldParent.path(CHILDREN).properties()) {
             String name = prefix + field.getKey();
             JsonNode was = field.getValue();
-            formOf(name, was, false).ifPresent(form -> {
+            formOf(name, field.getKey(), was, false).ifPresent(form -> {
                 parent.withObjectProperty(CHILDREN).set(field.getKey(), form);
                 fields.put(name, form);
             });
@@ -75,13 +79,19 @@ public final class DynamicFields {
             } else if (!open.isEmpty()
                     && !now.has(open.getFirst())
                     && now.get(TYPE).equals(was.get(TYPE))) {
-                open.stream().filter(was::has).forEach(key -> now.putIfAbsent(key, was.get(key)));
+                open.stream()
+                        .filter(key -> was.has(key) && !EntryComparison.rulesOut(now, key, was))
+                        .forEach(key -> now.putIfAbsent(key, was.get(key)));
             }
         }
     }
 
-    /** The definition that some value gives to an unmapped field, if it has all that the old field had. */
-    private Optional<ObjectNode> formOf(String name, JsonNode was, boolean isRuntime) {
+    /**
+     * The definition that some value gives to an unmapped field, if it has all that the old field had.
+     *
+     * @param leaf its name in its object, which has dots with subobjects: false
+     */
+    private Optional<ObjectNode> formOf(String name, String leaf, JsonNode was, boolean isRuntime) {
         String mode = modeAt(name);
         if (fields.containsKey(name)
                 || mappings.path(RUNTIME).has(name)
@@ -91,7 +101,7 @@ public final class DynamicFields {
         return KINDS.stream()
                 .filter(kind -> !kind.name().equals("date")
                         || mappings.path("date_detection").asBoolean(true))
-                .flatMap(kind -> forms(name, kind, mode.equals(RUNTIME), isRuntime))
+                .flatMap(kind -> forms(name, leaf, kind, mode.equals(RUNTIME), isRuntime))
                 .filter(form -> IndexBodies.typeOf(form).equals(IndexBodies.typeOf(was)))
                 .filter(form -> was.propertyStream()
                         .allMatch(part ->
@@ -123,9 +133,8 @@ public final class DynamicFields {
     }
 
     /** The definitions that a value of this kind can give to a field, among the runtime or the indexed fields. */
-    private Stream<ObjectNode> forms(String name, Kind kind, boolean isRuntimeMode, boolean isRuntime) {
+    private Stream<ObjectNode> forms(String name, String leaf, Kind kind, boolean isRuntimeMode, boolean isRuntime) {
         String type = isRuntime ? kind.runtime() : kind.indexed();
-        String leaf = name.substring(name.lastIndexOf('.') + 1);
         Optional<JsonNode> template = mappings.path(TEMPLATES)
                 .valueStream()
                 .flatMap(JsonNode::valueStream)

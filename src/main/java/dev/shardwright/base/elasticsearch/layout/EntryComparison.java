@@ -192,7 +192,8 @@ final class EntryComparison {
                         .properties()
                         .forEach(child -> compareField(new Place(name + ".", path + "." + key, group), child));
             } else if ((!isRetyped || (OF_ANY_TYPE.contains(key) && (isObject || !key.equals("dynamic"))))
-                    && !has(now, shown, key, part.getValue())) {
+                    && !has(now, shown, key, part.getValue())
+                    && !(now != null && rulesOut(now, key, was))) {
                 Runnable addition = () -> own.get().set(key, part.getValue());
                 lacking.add(new Entry(
                         path + "." + key, isNew, fillsFields || key.equals("dynamic") ? addition : HAS_NO_PLACE));
@@ -205,6 +206,21 @@ final class EntryComparison {
         return now.hasNonNull(TYPE)
                 ? !now.get(TYPE).asText().equals(IndexBodies.typeOf(was))
                 : now.has(CHILDREN) && !IndexBodies.isObject(was);
+    }
+
+    /** Whether the new parameters of a vector exclude an old one, which the server may have set by itself. */
+    static boolean rulesOut(JsonNode now, String key, JsonNode was) {
+        String elements =
+                now.path("element_type").asText(was.path("element_type").asText("float"));
+        boolean isIndexed = now.path("index").asBoolean(true);
+        return IndexBodies.typeOf(was).equals("dense_vector")
+                && switch (key) {
+                    case "index_options" ->
+                        !isIndexed || !elements.equals(was.path("element_type").asText("float"));
+                    case "similarity" -> !isIndexed || elements.equals("bit");
+                    case "index" -> now.has("similarity") || now.has("index_options");
+                    default -> false;
+                };
     }
 
     private static boolean has(JsonNode declared, JsonNode shown, String key, JsonNode value) {

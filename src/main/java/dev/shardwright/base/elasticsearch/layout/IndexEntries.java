@@ -22,7 +22,9 @@ public record IndexEntries(ObjectNode settings, ObjectNode mappings) {
     /** The key in a declared definition that lists the paths of the dropped entries. */
     public static final String DROP = "drop";
 
-    private static final String ALLOCATION = "index.routing.allocation.";
+    /** What another cluster does not get, and a new index in the same one can have. */
+    private static final List<String> OF_THIS_CLUSTER =
+            IndexBodies.settingPatterns("routing.allocation.* max_result_window");
 
     /** They say only where and when the shards are started. */
     private static final List<String> PLACEMENT = IndexBodies.settingPatterns(
@@ -51,8 +53,11 @@ public record IndexEntries(ObjectNode settings, ObjectNode mappings) {
                 .forEach(setting -> chosen.put(setting.getKey(), setting.getValue()));
         stored.propertyStream()
                 .filter(setting ->
-                        setting.getKey().startsWith(ALLOCATION) && !IndexBodies.isOfOneIndex(setting.getKey()))
+                        OF_THIS_CLUSTER.stream().anyMatch(pattern -> Wildcards.match(pattern, setting.getKey()))
+                                && !IndexBodies.isOfOneIndex(setting.getKey()))
                 .forEach(setting -> chosen.put(setting.getKey(), setting.getValue()));
+        // Each clone gets this default as a setting.
+        chosen.remove("index.routing_partition_size", stored.textNode("1"));
         if (stored.has(CopyMarkers.COPY_TO)) {
             chosen.remove(CopyMarkers.HIDDEN);
         }

@@ -44,9 +44,10 @@ final class CopyRefusalRule {
                     "its data stream has the time in field " + timestamp + ", and the target needs it in @timestamp."
                             + " Reindex the data stream into an index on the source, and select that in spec.indices");
         }
-        if (index.settings().path("index.mode").asText().equals("time_series")) {
-            refusals.add("with index.mode time_series, the target chooses the IDs itself. Leave the index out of"
-                    + " spec.indices, and copy it with method Snapshots");
+        if (routesByFields(index.settings())) {
+            refusals.add(
+                    "with index.mode time_series or routing by fields, the target chooses the IDs itself. Leave the index out of"
+                            + " spec.indices, and copy it with method Snapshots");
         }
         if (index.settings().path("index.mode").asText().endsWith("columnar")) {
             refusals.add(
@@ -66,6 +67,13 @@ final class CopyRefusalRule {
                 ? Optional.empty()
                 : Optional.of("a version before 8.18 has created it, so its documents contain the embeddings of "
                         + ShortList.of(fields) + ", and a new index accepts only the text");
+    }
+
+    /** Whether the server computes the shard and the ID of a document from its fields. */
+    static boolean routesByFields(JsonNode settings) {
+        return settings.path("index.mode").asText().equals("time_series")
+                || settings.has("index.routing_path")
+                || settings.path("index.logsdb.route_on_sort_fields").asBoolean();
     }
 
     static boolean hasDerivedSource(IndexDefinition index) {

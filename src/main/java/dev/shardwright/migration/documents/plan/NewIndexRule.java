@@ -42,7 +42,8 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
                     "the documents of an index with this index.mode cannot be copied by their IDs. Remove copyFrom");
         }
         if (old.settings().path(WINDOW).asInt(PAGE) < PAGE) {
-            reasons.add("the copy reads pages of " + PAGE + " documents. Raise " + WINDOW + " until it has ended");
+            reasons.add("the copy reads pages of " + PAGE + " documents. Declare the present " + WINDOW
+                    + " for the new index, and raise it on this one");
         }
         Stream.of("index.blocks.read_only", "index.blocks.read")
                 .filter(block -> old.settings().path(block).asBoolean())
@@ -55,8 +56,8 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
 
     private static boolean hasOwnIds(JsonNode settings) {
         String mode = settings.path("index.mode").asText();
-        return mode.equals("time_series")
-                || mode.endsWith("columnar")
+        return mode.endsWith("columnar")
+                || CopyRefusalRule.routesByFields(settings)
                 || settings.path("index.disable_sequence_numbers").asBoolean();
     }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.fakes.FakeContent;
+import dev.shardwright.migration.documents.plan.IndexTranslation;
+import dev.shardwright.migration.documents.plan.NewIndexBody;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +54,7 @@ class IndexEntriesTest {
             {properties: {a: {type: keyword, copy_to: [b]}}}         | {properties: {a: {type: text}}}       | properties.a.copy_to
             {properties: {a: {type: text, analyzer: german}}}        | {properties: {a: {type: text}}}       | properties.a.analyzer
             {runtime: {a: {type: long, script: {source: x}}}}        | {dynamic: runtime}                    | runtime.a
+            {properties: {v: {type: dense_vector, similarity: l2_norm}}} | {properties: {v: {type: dense_vector, element_type: byte}}} | properties.v.similarity
             {runtime: {a: {type: long}}}                             | {dynamic: true}                       | runtime.a
             {runtime: {a: {type: long}}, properties: {a: {type: ip}}} | {properties: {a: {type: ip}}}        | runtime.a
             {dynamic_templates: [{s: {match: s}}, {t: {match: t}}]}  | {dynamic_templates: [{t: {match: u}}]} | dynamic_templates.s
@@ -89,6 +93,10 @@ class IndexEntriesTest {
             {properties: {a: {type: semantic_text, inference_id: e, model_settings: {task_type: x}}}} | {properties: {a: {type: semantic_text, inference_id: f}}}
             {_field_names: {enabled: false}, properties: {a: {type: ip, boost: 2}}} | {properties: {a: {type: ip}}}
             {_data_stream_timestamp: {enabled: true}, properties: {"@timestamp": {type: date, ignore_malformed: false}}} | {properties: {"@timestamp": {type: date}}}
+            {properties: {v: {type: dense_vector, index: true, similarity: cosine, index_options: {type: int8_hnsw}}}} | {properties: {v: {type: dense_vector, index: false}}}
+            {properties: {v: {type: dense_vector, dims: 8, index_options: {type: int8_hnsw}}}} | {properties: {v: {type: dense_vector, dims: 8, element_type: byte}}}
+            {properties: {v: {type: dense_vector, index: false}}}    | {properties: {v: {type: dense_vector, similarity: cosine}}}
+            {subobjects: false, properties: {host.name: {type: keyword}}} | {subobjects: false, dynamic_templates: [{t: {match: host.*, mapping: {type: keyword}}}]}
             {_meta: {shardwright_copied_from: [first]}}              | {}
             """)
     void entryThatIsDeclaredOrComesBackIsNotLacking(String old, String next) {
@@ -158,6 +166,31 @@ class IndexEntriesTest {
                         "index.routing.allocation.require.disk",
                         "index.analysis.filter.short.max")
                 .doesNotContain("index.sort.order", "index.hidden", "index.max_adjacency_matrix_filters");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "routing_partition_size, 1, false",
+        "routing_partition_size, 2, true",
+        "max_result_window, 1000, true",
+        "max_result_window, 50000, true"
+    })
+    void valueDecidesWhetherAUserHasChosenTheSetting(String setting, String value, boolean isChosen) {
+        assertThat(lacking(entries("index.%s: '%s'".formatted(setting, value), "{}"), json("{}")))
+                .isEqualTo(isChosen ? "settings.index." + setting : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void logsdbThatChoosesItsIdsIsRefused(boolean routes, int refusals) {
+        ObjectNode settings = json("{index.mode: logsdb, index.logsdb.route_on_sort_fields: '" + routes + "'}");
+        IndexDefinition old = new IndexDefinition("old", "", 1, json("{}"), settings, json("{}"));
+
+        assertThat(IndexTranslation.of(old, setting -> false).refusals()).hasSize(refusals);
+        assertThat(NewIndexBody.of(new NewIndex("shop", "new", "{}"), json("{}"))
+                        .duringCopy(old)
+                        .refusals())
+                .hasSize(refusals);
     }
 
     @Test
