@@ -1,5 +1,7 @@
 package dev.shardwright.cli.takeover;
 
+import java.util.concurrent.ConcurrentHashMap;
+import com.fasterxml.jackson.core.JsonPointer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +19,9 @@ import java.util.function.Consumer;
 
 /** An object as the imitated API server stores it: as JSON, whatever a typed object would make of it. */
 record StoredObject(Kind<?> kind, ObjectNode json) {
+    /** A simulation reads the same few fields after each action. */
+    private static final Map<String, JsonPointer> POINTERS = new ConcurrentHashMap<>();
+
     /** An object that does not exist yet. */
     static StoredObject of(Kind<?> kind, String name, Map<String, String> labels) {
         ObjectNode json = JsonNodeFactory.instance
@@ -42,12 +47,12 @@ record StoredObject(Kind<?> kind, ObjectNode json) {
     }
 
     JsonNode at(String pointer) {
-        return json.at(pointer);
+        return json.at(POINTERS.computeIfAbsent(pointer, JsonPointer::compile));
     }
 
     /** An empty text if the field is missing. */
     String text(String pointer) {
-        return json.at(pointer).asText("");
+        return at(pointer).asText("");
     }
 
     String name() {

@@ -36,6 +36,12 @@ class TakeoverSimulationTest {
                 Arguments.of(Fixture.BITNAMI, true));
     }
 
+    /** A share has one way with a full stop, and one without. */
+    static Stream<Arguments> shareOfWays() {
+        List<Arguments> all = ways().toList();
+        return all.stream().filter(way -> SuiteShare.has(all.indexOf(way), 4));
+    }
+
     @ParameterizedTest(name = "{0}, full stop: {1}")
     @MethodSource("ways")
     @DisplayName("it is killed after each write, and still ends; one more run writes nothing")
@@ -67,7 +73,7 @@ class TakeoverSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}, full stop: {1}")
-    @MethodSource("ways")
+    @MethodSource("shareOfWays")
     @DisplayName("it goes back from each write until all nodes have moved, killed after each write on the way")
     void goesBackFromEachWrite(Fixture fixture, boolean fullStop) {
         for (int count = 1; ; count += SuiteShare.step(3)) {
@@ -85,7 +91,7 @@ class TakeoverSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}, full stop: {1}")
-    @MethodSource("ways")
+    @MethodSource("shareOfWays")
     @DisplayName("it turns several times at random points")
     void turns(Fixture fixture, boolean fullStop) {
         for (int seed = 0; seed < 8; seed += SuiteShare.step(4)) {
