@@ -1,9 +1,8 @@
 package dev.shardwright.cli.takeover;
 
-import java.util.concurrent.ConcurrentHashMap;
-import com.fasterxml.jackson.core.JsonPointer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** An object as the imitated API server stores it: as JSON, whatever a typed object would make of it. */
