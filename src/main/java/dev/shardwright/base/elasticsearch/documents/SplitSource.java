@@ -21,7 +21,10 @@ import java.util.Optional;
  * @param vectors by their place in the document. Each weight of a sparse vector has its own
  */
 record SplitSource(SourceBytes rest, Map<String, Vector> vectors) {
-    /** The embeddings of semantic_text fields. The server computes them, and returns them only with the vectors. */
+    /**
+     * The embeddings of semantic_text fields, which the server computes. 9.3 does not return them for the parameter of
+     * the URL with which the copy asks for vectors. If another version does, they are no difference.
+     */
     private static final String EMBEDDINGS = "_inference_fields";
 
     /**
@@ -64,6 +67,8 @@ record SplitSource(SourceBytes rest, Map<String, Vector> vectors) {
                 } else if (path.equals(EMBEDDINGS)) {
                     in.nextToken();
                     in.skipChildren();
+                } else if (fields.rewritesFractions() && isDouble(in)) {
+                    out.writeNumber(Double.parseDouble(in.getText()));
                 } else {
                     SourceBytes.copyToken(in, out);
                 }
@@ -72,6 +77,10 @@ record SplitSource(SourceBytes rest, Map<String, Vector> vectors) {
             return Optional.empty();
         }
         return Optional.of(new SplitSource(SourceBytes.of(rest.toByteArray()), vectors));
+    }
+
+    private static boolean isDouble(JsonParser in) throws IOException {
+        return in.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && Double.isFinite(Double.parseDouble(in.getText()));
     }
 
     boolean hasContentOf(SplitSource other) {

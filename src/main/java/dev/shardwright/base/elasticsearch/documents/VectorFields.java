@@ -1,5 +1,6 @@
 package dev.shardwright.base.elasticsearch.documents;
 
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Set;
@@ -10,15 +11,21 @@ import java.util.TreeMap;
  * for an answer: rounded, and in one form of several that it accepts.
  *
  * @param byPath the mapping of each field, by its name with dots
+ * @param hasEmbeddings whether a semantic_text field has vectors that the server computes
  */
-public record VectorFields(Map<String, JsonNode> byPath) {
+public record VectorFields(Map<String, JsonNode> byPath, boolean hasEmbeddings) {
     static final String SPARSE = "sparse_vector";
     private static final Set<String> TYPES = Set.of("dense_vector", SPARSE, "rank_vectors");
 
     public static VectorFields of(JsonNode mappings) {
         Map<String, JsonNode> found = new TreeMap<>();
         collect("", mappings, found);
-        return new VectorFields(found);
+        return new VectorFields(found, !IndexBodies.fieldsOfType(mappings, "semantic_text").isEmpty());
+    }
+
+    /** Whether the server can write each document of the index anew, with each fraction as a double. */
+    boolean rewritesFractions() {
+        return hasEmbeddings || !byPath.isEmpty();
     }
 
     private static void collect(String prefix, JsonNode object, Map<String, JsonNode> found) {
@@ -34,7 +41,7 @@ public record VectorFields(Map<String, JsonNode> byPath) {
         return TYPES.contains(type);
     }
 
-    /** Whether both documents have the same values, except for what the server does to the vectors of these fields. */
+    /** Whether both documents have the same values, except for what the server does to an index with these fields. */
     public boolean haveSameContent(SourceBytes one, SourceBytes other) {
         return SplitSource.of(one, this)
                 .flatMap(split -> SplitSource.of(other, this).map(split::hasContentOf))

@@ -23,9 +23,13 @@ class VectorFieldsTest {
               "a": {"properties": {"b.v": {"type": "dense_vector", "dims": 2}}},
               "parts": {"type": "nested", "properties": {"v": {"type": "dense_vector", "dims": 2}}}}}""").orElseThrow());
 
+    private static SourceBytes source(String text) {
+        return SourceBytes.of(text.replace('\'', '"').getBytes(UTF_8));
+    }
+
     private static boolean areSame(String one, String other) {
-        SourceBytes first = SourceBytes.of(one.replace('\'', '"').getBytes(UTF_8));
-        SourceBytes second = SourceBytes.of(other.replace('\'', '"').getBytes(UTF_8));
+        SourceBytes first = source(one);
+        SourceBytes second = source(other);
         boolean same = FIELDS.haveSameContent(first, second);
         assertThat(FIELDS.haveSameContent(second, first)).isEqualTo(same);
         return same;
@@ -56,6 +60,24 @@ class VectorFieldsTest {
     void onlyWhatTheServerDoesToAVectorIsNoDifference(String sent, String rebuilt, String different) {
         assertThat(areSame(sent, rebuilt)).isTrue();
         assertThat(areSame(sent, different)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'dense_vector'}                            | 0.10000000000000001  | 0.1                   | true
+            {'type':'semantic_text'}                           | 1234567890.123456789 | 1.2345678901234567E9  | true
+            {'type':'text','fields':{'s':{'type':'semantic_text'}}} | [1e-400]        | [0.0]                 | true
+            {'type':'dense_vector'}                            | 0.1                  | 0.10000000000000002   | false
+            {'type':'dense_vector'}                            | 9007199254740993     | 9007199254740992      | false
+            {'type':'dense_vector'}                            | 1e400                | 'Infinity'            | false
+            {'type':'text'}                                    | 0.10000000000000001  | 0.1                   | false
+            """)
+    void onlyAnIndexWithVectorsMayReturnAFractionAsADouble(String field, String sent, String returned, boolean same) {
+        VectorFields fields = VectorFields.of(Json.parse(("{'properties':{'v':" + field + "}}").replace('\'', '"'))
+                .orElseThrow());
+
+        assertThat(fields.haveSameContent(source("{'n':" + sent + "}"), source("{'n':" + returned + "}")))
+                .isEqualTo(same);
     }
 
     @Test
