@@ -234,7 +234,7 @@ public record HttpLayouts(ExactNameClient client, Supplier<Reply<Boolean>> hasTy
     @Override
     public Reply<Outcome<List<String>>> beingWritten(List<String> indices) {
         return client.ask(Request.get(
-                        "/_tasks?detailed=true&actions=indices:data/write/bulk*",
+                        "/_tasks?detailed=true&timeout=10s&actions=indices:data/write/bulk*",
                         LayoutJson.Tasks.class,
                         tasks -> tasks.naming(indices))
                 .as(Kind.TABLE)

@@ -1,5 +1,7 @@
 package dev.shardwright.base.elasticsearch.layout;
 
+import java.util.stream.Stream;
+import dev.shardwright.base.util.ShortList;
 import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -40,7 +42,11 @@ final class LayoutJson {
 
         /** The indices that a whole request names as its only one, or a part of a request with one of its shards. */
         List<String> naming(List<String> indices) {
-            require(nodeFailures.isEmpty() && taskFailures.isEmpty(), "not every node has listed its tasks");
+            List<String> silent = Stream.concat(nodeFailures.stream(), taskFailures.stream())
+                    .flatMap(JsonNode::valueStream)
+                    .map(failure -> failure.path("node_id").asText())
+                    .toList();
+            require(nodeFailures.isEmpty() && taskFailures.isEmpty(), "the nodes with these IDs have not listed their tasks: " + ShortList.of(silent));
             List<String> all = nodes.values().stream()
                     .flatMap(node -> node.tasks().values().stream())
                     .map(Task::description)

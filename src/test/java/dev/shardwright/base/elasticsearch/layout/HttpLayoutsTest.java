@@ -70,6 +70,21 @@ class HttpLayoutsTest extends OneDataServerTest {
     }
 
     @Test
+    void aNodeThatDoesNotListItsTasksInTimeIsNamed() {
+        String answer = """
+                {%s "nodes": {"n1": {"tasks": {"n1:7": {"description": "requests[1], index[a][0]"}}}}}""";
+
+        server.answers(200, answer.formatted(""));
+        assertThat(acceptedValue(api.layoutApi().beingWritten(List.of("a", "b"))))
+                .containsExactly("a");
+
+        server.answers(200, answer.formatted("\"node_failures\": [{\"node_id\": \"n2\"}],"));
+        assertThat(failure(api.layoutApi().beingWritten(List.of("b"))).message())
+                .contains("n2");
+        assertThat(server.sent().getLast()).contains("&timeout=");
+    }
+
+    @Test
     void anAliasIsNoIndex() {
         server.answers(200, INDEX.formatted("{}", "7172999"));
 
