@@ -16,6 +16,7 @@ import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.documents.DocumentCopy;
 import dev.shardwright.migration.documents.HandOver;
 import dev.shardwright.migration.documents.LostCopies;
+import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.plan.OrderProgress;
@@ -325,12 +326,13 @@ final class DocumentSteps implements CopyMethod {
         DocumentCopy copy = context.documents();
         int work = 2 * CatchUp.currentRound(context.migration()) + 1;
         int rest = work + 1;
-        int last = copy.lastOrder();
-        if (last < work || last > rest) {
+        Optional<CopyOrder> stored = copy.lastOrder();
+        int last = stored.map(CopyOrder::number).orElse(0);
+        if (last < work || last > rest || stored.orElseThrow().hasOtherProtocol()) {
             if (context.cutover().hasSwitchedBefore()) {
                 return false;
             }
-            if (last > rest) { // the status comes from a backup of Kubernetes
+            if (last >= work) { // the status comes from a backup of Kubernetes, or the order from another release
                 nextRound(last / 2 + 1);
                 return false;
             }

@@ -201,7 +201,7 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
             if (!role.contains('"' + index.target() + '"')) {
                 return CopyReport.State.Waiting;
             }
-            if (!index.keepsMappings()
+            if ((!index.keepsMappings() || index.revision() != null)
                     && !sourceLayouts.layoutOf(from).revision().equals(index.revision())) {
                 LayoutRequest request = requests.computeIfAbsent(from.name, LayoutRequest::of);
                 if (!targetLayouts.documents.containsKey(control.uuid + request.id())) {

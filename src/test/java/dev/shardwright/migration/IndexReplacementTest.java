@@ -16,12 +16,14 @@ import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -391,6 +393,48 @@ class IndexReplacementTest {
         assertThat(copies).hasSize(1);
         assertThat(world.sourceLayouts.mappingsOf(index("goods-2")).get("properties"))
                 .isEqualTo(FakeContent.json("{price: {type: long}, weight: {type: float}, sold: {type: boolean}}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Compare, float", "Compare, date", "Finish, long"})
+    void fieldThatAppearsDuringAnOrderIsAddedBeforeItsDocuments(CopyOrder.Task task, String type) {
+        declare(1, DEFINITION);
+        addFieldDuring(task, type);
+        List<String> types = new ArrayList<>();
+        world.afterOrder = order -> {
+            if (order.task() == task) {
+                types.add(world.sourceLayouts
+                        .mappingsOf(index("goods-2"))
+                        .at("/properties/discount/type")
+                        .asText());
+            }
+        };
+        world.run(60);
+
+        assertSwitched();
+        assertThat(types).containsExactly(type);
+    }
+
+    @Test
+    void fieldThatSomebodyDeclaresDuringAnOrderStopsTheCopyBeforeItsDocuments() {
+        declare(1, DEFINITION);
+        addFieldDuring(CopyOrder.Task.Compare, "keyword");
+
+        assertThat(world.run(60).result()).startsWith("Unknown CannotCopy").contains("mappings.properties.discount");
+        assertThat(index("goods-2").documents).isEmpty();
+        assertAsBefore();
+    }
+
+    private void addFieldDuring(CopyOrder.Task task, String type) {
+        world.trouble = order -> {
+            if (order.task() == task) {
+                world.sourceLayouts
+                        .mappingsOf(old)
+                        .withObject("/properties/discount")
+                        .put("type", type);
+            }
+            return Optional.empty();
+        };
     }
 
     @Test

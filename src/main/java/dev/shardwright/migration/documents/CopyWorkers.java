@@ -157,7 +157,7 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
             remove(job.get(), "it has ended before the copy");
         } else if (!job().hasTemplateOf(job.get())) {
             requireAdmission(wantedJob());
-            remove(job.get(), "spec.podTemplate has changed");
+            remove(job.get(), "spec.podTemplate has changed, or this release needs other pods");
         }
     }
 

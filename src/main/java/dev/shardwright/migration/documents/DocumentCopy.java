@@ -142,11 +142,16 @@ public final class DocumentCopy {
                 .toList();
     }
 
-    /** An index of the source for which either side is not what the last order was given for; empty if there is none. */
+    /**
+     * An index of the source for which either side is not what the last order was given for, or that pods of another
+     * protocol have copied; empty if there is none.
+     */
     public Optional<String> outdatedIndex() {
+        boolean areAllOutdated = lastOrder().filter(CopyOrder::hasOtherProtocol).isPresent();
         TargetView view = viewWithHistories();
         return wanted.of(wanted.selection()).stream()
-                .filter(copy -> view.use(copy) != TargetIndexRule.Use.Continue || view.hasOldLayout(copy))
+                .filter(copy ->
+                        areAllOutdated || view.use(copy) != TargetIndexRule.Use.Continue || view.hasOldLayout(copy))
                 .map(WantedCopy::name)
                 .findFirst();
     }
@@ -176,12 +181,25 @@ public final class DocumentCopy {
         }
         CopyUpdates updates = new CopyUpdates(target, control, view);
         for (WantedCopy copy : copies) {
-            if (updates.isDue(copy) && !updates.update(copy)) {
+            if (updates.isDue(copy) && !(wanted.followSource() && updates.update(copy))) {
                 return false;
             }
         }
+        if (!addDynamicFields(copies).isEmpty()) {
+            return false;
+        }
         requests.forEach(control::answer);
         return true;
+    }
+
+    /** Gives a new index within one cluster the dynamic fields of the old one. Returns the obstacle if it lacks more. */
+    private List<String> addDynamicFields(List<WantedCopy> copies) {
+        NewIndexCheck check = new NewIndexCheck(target, wanted);
+        return wanted.followSource()
+                ? List.of()
+                : copies.stream()
+                        .flatMap(copy -> check.beforeRound(copy.source()).stream())
+                        .toList();
     }
 
     /** The indices for which the source refuses the request that blocks writes: all before 7.9, and those of data streams. */
@@ -197,9 +215,8 @@ public final class DocumentCopy {
         return members::contains;
     }
 
-    /** The number of the last order; 0 if there is none. */
-    public int lastOrder() {
-        return control.order().map(CopyOrder::number).orElse(0);
+    public Optional<CopyOrder> lastOrder() {
+        return control.order();
     }
 
     /**
@@ -239,12 +256,7 @@ public final class DocumentCopy {
         CopyLedger prepared = new TargetCopies(target, control, due.isEmpty() && lost.isEmpty() ? view : view())
                 .prepare(copies, wanted.followSource());
         new Tombstones(control, prepared.equals(view.ledger()) ? view : view()).shorten();
-        if (!wanted.followSource()) {
-            NewIndexCheck check = new NewIndexCheck(target, wanted);
-            refuse(copies.stream()
-                    .flatMap(copy -> check.beforeRound(copy.source()).stream())
-                    .toList());
-        }
+        refuse(addDynamicFields(copies));
         if (task == CopyOrder.Task.Compare) {
             handOver().noteWriteBlocks(copies);
         }
@@ -299,7 +311,7 @@ public final class DocumentCopy {
                 copy.target(),
                 entry.targetUuid(),
                 !entry.own() || !wanted.followSource(),
-                copy.source().revision(),
+                entry.own() ? copy.source().revision() : null,
                 ledger.historiesOf(entry));
     }
 

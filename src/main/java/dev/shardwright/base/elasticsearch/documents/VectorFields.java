@@ -1,7 +1,7 @@
 package dev.shardwright.base.elasticsearch.documents;
 
-import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +20,8 @@ public record VectorFields(Map<String, JsonNode> byPath, boolean hasEmbeddings) 
     public static VectorFields of(JsonNode mappings) {
         Map<String, JsonNode> found = new TreeMap<>();
         collect("", mappings, found);
-        return new VectorFields(found, !IndexBodies.fieldsOfType(mappings, "semantic_text").isEmpty());
+        return new VectorFields(
+                found, !IndexBodies.fieldsOfType(mappings, "semantic_text").isEmpty());
     }
 
     /** Whether the server can write each document of the index anew, with each fraction as a double. */

@@ -1,7 +1,5 @@
 package dev.shardwright.base.elasticsearch.layout;
 
-import java.util.stream.Stream;
-import dev.shardwright.base.util.ShortList;
 import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,6 +11,7 @@ import dev.shardwright.base.elasticsearch.answer.RawError;
 import dev.shardwright.base.elasticsearch.answer.StrictJson;
 import dev.shardwright.base.elasticsearch.cluster.ClusterJson;
 import dev.shardwright.base.util.Digest;
+import dev.shardwright.base.util.ShortList;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The answers for {@link LayoutApi}: the fields that are used, and their meaning. */
 final class LayoutJson {
@@ -46,7 +46,9 @@ final class LayoutJson {
                     .flatMap(JsonNode::valueStream)
                     .map(failure -> failure.path("node_id").asText())
                     .toList();
-            require(nodeFailures.isEmpty() && taskFailures.isEmpty(), "the nodes with these IDs have not listed their tasks: " + ShortList.of(silent));
+            require(
+                    nodeFailures.isEmpty() && taskFailures.isEmpty(),
+                    "the nodes with these IDs have not listed their tasks: " + ShortList.of(silent));
             List<String> all = nodes.values().stream()
                     .flatMap(node -> node.tasks().values().stream())
                     .map(Task::description)

@@ -33,9 +33,9 @@ public record CopyReport(
         return new CopyReport(order, State.Working, 0, 0, 0, null, List.of());
     }
 
-    /** The ID of the document of a pod in the control index. */
+    /** The ID of the document of a pod in the control index. Nobody reads that of a pod with another protocol. */
     public static String id(int pod) {
-        return "report-" + pod;
+        return "report-" + JobContract.PROTOCOL + "-" + pod;
     }
 
     public enum State {

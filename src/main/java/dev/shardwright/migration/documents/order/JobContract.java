@@ -2,6 +2,12 @@ package dev.shardwright.migration.documents.order;
 
 /** What a pod of the Job is given. Each folder has one file for each key of a Secret. */
 public final class JobContract {
+    /**
+     * Rises when the work of earlier pods no longer allows a switch. The operator then replaces the Job, and gives a new
+     * order. Before 1, the pods gave each document a new version.
+     */
+    public static final int PROTOCOL = 1;
+
     /** The argument of the operator's image. */
     public static final String COMMAND = "copy-documents";
 

@@ -77,8 +77,8 @@ public record CopyJob(Migration migration) {
      * @param environment that of the operator. The pods get its proxies, unless they have a login
      */
     public Job of(String image, Map<String, String> environment) {
-        ObjectMetaBuilder metadata = Ownership.metadata(migration, name());
-        revision().ifPresent(digest -> metadata.addToAnnotations(Labels.REVISION, digest));
+        ObjectMetaBuilder metadata =
+                Ownership.metadata(migration, name()).addToAnnotations(Labels.REVISION, revision());
         PodTemplateSpec own = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(selector())
@@ -113,15 +113,15 @@ public record CopyJob(Migration migration) {
     }
 
     /**
-     * Whether a Job has the present podTemplate. Only the user's podTemplate counts, so that another release of the
-     * operator restarts no pod.
+     * Whether a Job has the present podTemplate and protocol. Nothing else counts, so that most releases of the
+     * operator restart no pod.
      */
     public boolean hasTemplateOf(Job job) {
-        return Labels.annotation(job, Labels.REVISION).equals(revision());
+        return Labels.annotation(job, Labels.REVISION).equals(Optional.of(revision()));
     }
 
-    private Optional<String> revision() {
-        return podTemplate().isEmpty() ? Optional.empty() : Optional.of(Digest.shortOf(podTemplate()));
+    private String revision() {
+        return JobContract.PROTOCOL + "-" + Digest.shortOf(podTemplate());
     }
 
     private Map<String, Object> podTemplate() {

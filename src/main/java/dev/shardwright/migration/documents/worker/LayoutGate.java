@@ -4,7 +4,7 @@ import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.LayoutRequest;
 import java.time.Duration;
 
-/** Keeps a document from the target until that has the mappings under which the source has indexed it. */
+/** Keeps a document from the target until that is prepared for the mappings under which the source has indexed it. */
 final class LayoutGate {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -26,11 +26,11 @@ final class LayoutGate {
     }
 
     /**
-     * Waits until the copy has the present mappings of the source. Afterwards, each document that the source had before
+     * Waits until the copy is prepared for the present mappings of the source. Afterwards, each document that the source had before
      * this call may be written.
      */
     void pass() {
-        if (keepsMappings) {
+        if (keepsMappings && revision == null) {
             return;
         }
         String now = source.ask(api -> api.revision(source.name()));

@@ -4,6 +4,7 @@ import dev.shardwright.base.util.Plural;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.order.JobContract;
 import dev.shardwright.migration.documents.worker.IndexPair.DocumentCounts;
 import dev.shardwright.migration.documents.worker.IndexPair.Open;
 import java.time.Duration;
@@ -203,7 +204,7 @@ final class OrderRun {
         /** Does a step for all indices, waits until all pods have done it, and returns what any of them needs. */
         private Map<String, Need> step(String step, Function<IndexPair, Need> work) {
             List<String> ids = IntStream.range(0, context.share().pods())
-                    .mapToObj(pod -> "step-" + name + "-" + step + "-" + pod)
+                    .mapToObj(pod -> "step-" + JobContract.PROTOCOL + "-" + name + "-" + step + "-" + pod)
                     .toList();
             String own = ids.get(context.share().pod());
             if (context.control().read(own, Needs.class).isEmpty()) {

@@ -111,13 +111,13 @@ class CopyJobTest {
     }
 
     @Test
-    void onlyAnotherTemplateOutdatesAJob() {
+    void onlyAnotherTemplateOrProtocolOutdatesAJob() {
         CopyJob plain = new CopyJob(migration("{clusterRef: {name: old}}"));
         CopyJob adapted = new CopyJob(withTemplate("{spec: {nodeSelector: {a: b, c: d}}}"));
         Job ofEarlierRelease = Serialization.unmarshal("metadata: {name: move-copy}", Job.class);
 
-        assertThat(plain.hasTemplateOf(ofEarlierRelease)).isTrue();
-        assertThat(new CopyJob(withTemplate("{}")).hasTemplateOf(ofEarlierRelease))
+        assertThat(plain.hasTemplateOf(ofEarlierRelease)).isFalse();
+        assertThat(new CopyJob(withTemplate("{}")).hasTemplateOf(plain.of("op:2")))
                 .isTrue();
         assertThat(new CopyJob(withTemplate("{spec: {nodeSelector: {c: d, a: b}}}")).hasTemplateOf(adapted.of("op:2")))
                 .isTrue();

@@ -447,6 +447,19 @@ class CopyPodTest {
         assertThat(written).containsExactly("a under 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0", ", 0"})
+    void aCopyWithItsOwnMappingsAsksOnlyIfItsOrderHasAnEarlierRevision(String revision, int taken) {
+        start(1, 1, 1, 10);
+        job.source.mappings.set(1);
+        IndexCopy index =
+                new IndexCopy(FROM, job.source.uuidOf(FROM), 1, true, TO, job.target.uuidOf(TO), true, revision, null);
+
+        job.order(Task.Compare, List.of(index)).done().assertEqual();
+
+        assertThat(job.target.mappings).hasValue(taken);
+    }
+
     @Test
     void anOrderWithoutRevisionAndHistoriesContinuesTheCopyAndAsksForTheMappings() {
         start(1, 1, 1, 1000);
