@@ -11,6 +11,9 @@ public interface ElasticRequests {
     /** The body of a successful response. A body of null stands for none. */
     JsonNode send(String method, String path, String body);
 
+    /** The error of a request that must be refused. */
+    String refusal(String method, String path, String body);
+
     default JsonNode get(String path) {
         return send("GET", path, null);
     }
@@ -39,5 +42,18 @@ public interface ElasticRequests {
     default long count(String index) {
         send("POST", "/" + index + "/_refresh", null);
         return get("/" + index + "/_count").path("count").asLong(-1);
+    }
+
+    /** The cluster settings for the disk watermarks, for example 97%. For null, the default applies again. */
+    static String diskWatermarks(String low, String high, String floodStage) {
+        return """
+                {"persistent": {"cluster.routing.allocation.disk.watermark.low": %s,
+                                "cluster.routing.allocation.disk.watermark.high": %s,
+                                "cluster.routing.allocation.disk.watermark.flood_stage": %s}}
+                """.formatted(quoted(low), quoted(high), quoted(floodStage));
+    }
+
+    private static String quoted(String value) {
+        return value == null ? "null" : "\"" + value + "\"";
     }
 }

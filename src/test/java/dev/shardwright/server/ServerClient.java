@@ -58,7 +58,7 @@ public record ServerClient(String url, String user, String password) implements 
         return response.json();
     }
 
-    /** The status and the error of a request that must be refused. */
+    @Override
     public String refusal(String method, String path, String body) {
         Response response = exchange(method, path, body);
         assertThat(response.status())

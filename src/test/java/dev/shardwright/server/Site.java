@@ -264,6 +264,7 @@ public final class Site implements UserResources, AutoCloseable {
             if (operator.isKilled()) {
                 kills++;
                 restartOperator();
+                continue;
             }
             users.reconcile();
             pods.reconcile();

@@ -16,6 +16,7 @@ import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.S3Keys;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.observe.ElasticsearchState;
+import dev.shardwright.server.ElasticRequests;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -233,7 +234,7 @@ class BackupFailuresTest {
     @Test
     @DisplayName("failures: a restore that does not fit on the disks does not start, and both sizes are reported")
     void diskTooSmall() {
-        api.send("PUT", "/_cluster/settings", Elastic.diskWatermarks("100tb", "1mb", "1kb"));
+        api.send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks("100tb", "1mb", "1kb"));
         resources.apply("Restore", "large", """
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: large-$1}
@@ -243,7 +244,7 @@ class BackupFailuresTest {
                         "the snapshot needs [0-9.]+ [KM]iB, and the data nodes have 0 B left below the low disk"
                                 + " watermark: enlarge the volumes, add nodes, or restore fewer indices. This Restore has ended.*");
 
-        api.send("PUT", "/_cluster/settings", Elastic.diskWatermarks(null, null, null));
+        api.send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks(null, null, null));
         resources.apply("Restore", "fits", """
                 snapshotRef: {name: whole}
                 rename: {pattern: (.+), replacement: large-$1}

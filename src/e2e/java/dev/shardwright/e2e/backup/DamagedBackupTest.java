@@ -7,43 +7,27 @@ import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespaces;
-import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** The bucket loses files. */
 @EndToEnd
 @Tag("full")
 @DisplayName("Damaged backup")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DamagedBackupTest {
     private static final String DRILL = "drill: {schedule: '* * * * *', scratchIndices: {}}";
 
-    private static MinioBackups shared;
-
-    @BeforeAll
-    static void nodeAndBucket(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        shared = MinioBackups.in(namespaces.open("damaged"));
-    }
-
     /** The bucket loses data files, and keeps the metadata. */
     @Test
-    @Order(1)
     @DisplayName("a failed drill leaves no copy, and stops all deletions until there is a good snapshot")
-    void nothingReliesOnIt() {
-        MinioBackups backups = shared.startOver("damaged", "");
+    void nothingReliesOnIt(TestNamespaces namespaces, Operator operator) {
+        operator.awaitReady();
+        MinioBackups backups = MinioBackups.in(namespaces.open("damaged")).withRepository("damaged", "");
         Resources resources = backups.resources();
         String first = backups.snapshot("first", "");
         backups.loseDataFiles();
@@ -96,65 +80,5 @@ class DamagedBackupTest {
                 .snapshot();
         assertThat(backups.restore("back", "snapshotRef: {name: " + saved + "}"))
                 .contains("Verified: 100 documents");
-    }
-
-    /** An expiry rule deletes all old files of the bucket, also those with metadata. */
-    @Test
-    @Order(2)
-    @DisplayName("after the Restore of a user has failed, no index is deleted")
-    void failedRestoreRaisesADoubt() {
-        MinioBackups backups = shared.startOver("expired", "");
-        backups.snapshot("first", "");
-        List<String> old = backups.files("(.*/)?(__|meta-|snap-).*");
-        backups.schedule("");
-        String run = backups.run();
-        backups.awaitProtected("True", "LastRunSucceeded");
-        backups.lose(old);
-
-        assertThat(backups.restore(
-                        "try", "rename: {pattern: (.+), replacement: try-$1}, snapshotRef: {name: " + run + "}"))
-                .contains("Succeeded=False");
-        // A proof would find the damage by itself.
-        backups.deleteOldIndices("proof: false");
-
-        backups.assertKeptBecause("are in doubt");
-        backups.resources().await(SnapshotSchedule.class, "often", "Stalled", "True", "SnapshotsInDoubt", SOON);
-    }
-
-    /** No drill has read the snapshots. This test is the last, because it leaves watermarks and a read-only index. */
-    @Test
-    @Order(3)
-    @DisplayName("an index is deleted only after it was restored and counted, and no copy fills a disk")
-    void indexIsRestoredFirst() {
-        MinioBackups backups = shared.startOver("proof", "");
-        backups.schedule("");
-        backups.run();
-        backups.awaitProtected("True", "LastRunSucceeded");
-        backups.loseDataFiles();
-        backups.deleteOldIndices("proof: true");
-        backups.assertKeptBecause("are in doubt");
-        backups.await("the removal of the copy", () -> backups.indices().equals(List.of(MinioBackups.OLD)));
-
-        // An index that is written again has new files.
-        backups.elastic().send("DELETE", "/" + MinioBackups.OLD, null);
-        backups.index(MinioBackups.OLD, 50);
-        backups.index("other", 1);
-        backups.elastic()
-                .send(
-                        "PUT",
-                        "/other/_settings",
-                        "{\"index.blocks.read_only\": true, \"index.auto_expand_replicas\": \"0-all\"}");
-        backups.run();
-        backups.elastic().send("PUT", "/_cluster/settings", Elastic.diskWatermarks("1%", "99%", "100%"));
-        backups.schedule("drill: {schedule: '* * * * *', indices: ['app-*'], scratchIndices: {}}");
-        backups.await("a skipped drill", () -> String.valueOf(backups.schedule().lastSkippedDrill())
-                .contains("low watermark"));
-        backups.awaitProtected("False", "SnapshotsInDoubt");
-
-        backups.elastic().send("PUT", "/_cluster/settings", Elastic.diskWatermarks("98%", "99%", "100%"));
-        backups.schedule("drill: {schedule: '* * * * *', scratchIndices: {}}");
-        backups.awaitProtected("True", "LastRunSucceeded");
-        backups.await("the deletion", () -> backups.indices().equals(List.of("other")));
-        backups.resources().await(IndexLifecycle.class, "old", "Ready", "True", "Managing", SOON);
     }
 }

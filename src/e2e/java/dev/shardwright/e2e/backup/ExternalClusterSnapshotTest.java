@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.run.Disturbance;
 import dev.shardwright.e2e.harness.run.Figures;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -123,7 +124,7 @@ class ExternalClusterSnapshotTest {
                 "SnapshotSchedule",
                 "often",
                 schedule + "drill: {schedule: '* * * * *', indices: [orders], scratchIndices: {}}");
-        new RequestedRuns(offsite.namespace(), "often").run("backups");
+        new RequestedRuns(new Resources(offsite.namespace()), "often").run("backups");
         Waiting.until(
                 "a drill", SOON, () -> "", () -> !resources.all(Restore.class).isEmpty());
         resources.apply("SnapshotSchedule", "often", schedule);

@@ -17,6 +17,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
 import dev.shardwright.e2e.harness.versions.EachMajorVersion;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +107,6 @@ class LastingStorageTest {
     /** The schedule has the name of its repository. Returns the name of the Snapshot. */
     private String scheduleWithOneRun(TestNamespace namespace, String name) {
         resources.apply("SnapshotSchedule", name, SCHEDULE.formatted(RequestedRuns.LEAP_DAY, name));
-        return new RequestedRuns(namespace, name).run(name);
+        return new RequestedRuns(new Resources(namespace), name).run(name);
     }
 }

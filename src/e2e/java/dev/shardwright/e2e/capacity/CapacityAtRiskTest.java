@@ -6,13 +6,13 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbs;
-import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.OwnOperator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.run.Disturbance;
+import dev.shardwright.server.ElasticRequests;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
@@ -58,6 +58,6 @@ class CapacityAtRiskTest {
     }
 
     private static String watermarks(int low) {
-        return Elastic.diskWatermarks(low + "%", "98%", "99%");
+        return ElasticRequests.diskWatermarks(low + "%", "98%", "99%");
     }
 }

@@ -103,6 +103,7 @@ public final class Elastic implements ElasticRequests, AutoCloseable {
     }
 
     /** Returns the error of the first ready node that rejects the request. Fails the test if a node accepts it. */
+    @Override
     public String refusal(String method, String path, String body) {
         try {
             throw new AssertionError("not refused: " + sendToAnyNode(method, path, body));
@@ -113,19 +114,6 @@ public final class Elastic implements ElasticRequests, AutoCloseable {
                     .findFirst()
                     .orElseThrow(() -> none);
         }
-    }
-
-    /** The cluster settings for the disk watermarks, for example 97%. For null, the default applies again. */
-    public static String diskWatermarks(String low, String high, String floodStage) {
-        return """
-                {"persistent": {"cluster.routing.allocation.disk.watermark.low": %s,
-                                "cluster.routing.allocation.disk.watermark.high": %s,
-                                "cluster.routing.allocation.disk.watermark.flood_stage": %s}}
-                """.formatted(quoted(low), quoted(high), quoted(floodStage));
-    }
-
-    private static String quoted(String value) {
-        return value == null ? "null" : "\"" + value + "\"";
     }
 
     private String sendToAnyNode(String method, String path, String body) {

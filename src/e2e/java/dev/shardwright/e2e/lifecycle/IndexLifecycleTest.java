@@ -12,6 +12,7 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.OpenSearch;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.external.SharedFolder;
+import dev.shardwright.server.lifecycle.OldIndices;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 namespace.apply(manifest).awaitGreen().elastic(),
                 "clusterRef: {name: single}");
-        rulesAreApplied(namespace, old, "fs: {location: " + SharedFolder.PATH + "/aging}");
+        rulesAreApplied(old, "fs: {location: " + SharedFolder.PATH + "/aging}");
     }
 
     @Test
@@ -51,23 +52,22 @@ class IndexLifecycleTest {
                 new Resources(namespace),
                 cluster.api(),
                 "external: {url: \"%s\", flavor: OpenSearch}".formatted(cluster.url()));
-        rulesAreApplied(namespace, old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}");
+        rulesAreApplied(old, "s3: {bucket: backups, basePath: aging}\nsettings: {shard_path_type: fixed}");
     }
 
-    private static void rulesAreApplied(TestNamespace namespace, OldIndices old, String location) {
+    private static void rulesAreApplied(OldIndices old, String location) {
         String young = old.create(0, 2, 10);
         String merged = old.create(3, SEGMENTS, DOCUMENTS);
         String closed = old.create(60, 2, 10);
         String deleted = old.create(500, 2, 10);
         assertThat(old.segments(merged)).isGreaterThan(5);
         old.addRepository(location);
-        old.takeOneSnapshot(namespace);
+        old.takeOneSnapshot();
         old.manage();
 
-        old.await("the old index deleted", OldIndices.SOON, status -> status.deletions() == 1);
+        old.await("the old index deleted", status -> status.deletions() == 1);
         old.await(
                 "all rules applied",
-                OldIndices.SOON,
                 status -> status.current() == null && old.state(closed).equals("close") && old.segments(merged) == 1);
         assertThat(old.state(deleted)).isEmpty();
         assertThat(old.status().deleted())

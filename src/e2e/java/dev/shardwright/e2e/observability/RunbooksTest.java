@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Command;
-import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.server.ElasticRequests;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,9 +117,9 @@ class RunbooksTest {
     @DisplayName("DiskFull: the block is named, and ends by itself when there is room")
     void roomOnTheDisk() {
         set("cluster.info.update.interval", "\"10s\"");
-        send("PUT", "/_cluster/settings", Elastic.diskWatermarks("3pb", "2pb", "1pb"));
+        send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks("3pb", "2pb", "1pb"));
         cluster.awaitStalledMessage("flood-stage", SOON);
-        send("PUT", "/_cluster/settings", Elastic.diskWatermarks(null, null, null));
+        send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks(null, null, null));
         cluster.await("Stalled", "False", SOON);
         cluster.elastic().index("orders", 100);
     }

@@ -10,11 +10,11 @@ import dev.shardwright.api.Verdict.State;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Console;
-import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
+import dev.shardwright.server.ElasticRequests;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Verdict")
 class VerdictTest {
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final String ROOMY = Elastic.diskWatermarks("97%", "98%", "99%");
+    private static final String ROOMY = ElasticRequests.diskWatermarks("97%", "98%", "99%");
 
     /** Nothing is stored there: the schedule only needs a repository that leads to the cluster. */
     private static final String BACKUPS = """
@@ -78,7 +78,7 @@ class VerdictTest {
         assertThat(seen).extracting(Verdict::state).containsOnly(State.Working, State.Healthy);
         assertThat(seen).anyMatch(verdict -> verdict.cause().startsWith("1 of 2 nodes restarted"));
 
-        cluster.elastic().send("PUT", "/_cluster/settings", Elastic.diskWatermarks("1%", "2%", "99%"));
+        cluster.elastic().send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks("1%", "2%", "99%"));
         await(cluster, "full disks", status -> status.verdict().state() == State.Degraded);
         assertThat(cluster.status().orElseThrow().verdict().cause())
                 .contains("single-data-0", "single-node-0", "reached the high watermark");

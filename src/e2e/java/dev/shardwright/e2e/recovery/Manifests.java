@@ -3,11 +3,11 @@ package dev.shardwright.e2e.recovery;
 import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILABLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.external.SharedFolder;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.util.List;
 
 /** What the team has in Git. */
@@ -158,12 +158,12 @@ final class Manifests {
 
     /** Returns the name of its Snapshot. It does not wait for a full minute. */
     String requestRun() {
-        return new RequestedRuns(namespace, SCHEDULE).run(repository, indices());
+        return new RequestedRuns(new Resources(namespace), SCHEDULE).run(repository, indices());
     }
 
     /** Returns the name of its Snapshot. */
     String requestSecondRun() {
-        return new RequestedRuns(namespace, SECOND_SCHEDULE).run(secondRepository(), secondIndices());
+        return new RequestedRuns(new Resources(namespace), SECOND_SCHEDULE).run(secondRepository(), secondIndices());
     }
 
     private String secondRepository() {

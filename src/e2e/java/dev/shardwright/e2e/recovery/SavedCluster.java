@@ -1,7 +1,6 @@
 package dev.shardwright.e2e.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -11,6 +10,7 @@ import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.SharedFolder;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,8 @@ final class SavedCluster {
 
     /** Returns the name of the run in its repository. */
     String run(Schedule schedule) {
-        return stored(new RequestedRuns(namespace, schedule.name()).run(schedule.repository(), schedule.indices()));
+        return stored(new RequestedRuns(new Resources(namespace), schedule.name())
+                .run(schedule.repository(), schedule.indices()));
     }
 
     /** Returns the name of the snapshot in the repository. */

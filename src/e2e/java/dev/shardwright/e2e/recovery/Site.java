@@ -1,7 +1,6 @@
 package dev.shardwright.e2e.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
@@ -10,6 +9,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.NodeClient;
 import dev.shardwright.e2e.harness.external.S3Server;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,13 +1,13 @@
 package dev.shardwright.e2e.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Api;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.Repeatedly;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.NodeClient;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

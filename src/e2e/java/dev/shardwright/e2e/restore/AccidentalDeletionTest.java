@@ -6,13 +6,14 @@ import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.S3Server;
+import dev.shardwright.server.backup.RequestedRuns;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ class AccidentalDeletionTest {
         shop.namespace().apply(shop.gitWithRareSchedule());
         shop.awaitServing();
         Elastic elastic = shop.cluster().elastic();
-        RequestedRuns runs = new RequestedRuns(shop.namespace(), "often");
+        RequestedRuns runs = new RequestedRuns(new Resources(shop.namespace()), "often");
 
         elastic.index("orders", 1000);
         String full = runs.run("backups");

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.EndToEnd;
 import dev.shardwright.e2e.harness.KeptVolumes;
 import dev.shardwright.e2e.harness.Operator;
+import dev.shardwright.e2e.harness.Resources;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.manual.ManualPage;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,7 +39,7 @@ class LeftoversOfALossTest {
     @DisplayName("the new cluster asks, its recovery stops beside the newer volume, and a kept run outlasts retention")
     void recoveredFromTheSnapshot(TestNamespaces namespaces, Operator operator) {
         Shop shop = started(namespaces, operator);
-        RequestedRuns runs = new RequestedRuns(shop.namespace(), "often");
+        RequestedRuns runs = new RequestedRuns(new Resources(shop.namespace()), "often");
         String kept = runs.run("backups");
         Command.run("kubectl", "-n", shop.namespace().name(), "label", "essnap", kept, "shardwright.dev/schedule-");
         String ordinary = runs.run("backups");

@@ -4,12 +4,12 @@ import static dev.shardwright.e2e.harness.versions.ElasticsearchVersions.AVAILAB
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.plugin.BuiltPlugin;
-import dev.shardwright.e2e.backup.RequestedRuns;
 import dev.shardwright.e2e.harness.Command;
 import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.observe.NodeMemory;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

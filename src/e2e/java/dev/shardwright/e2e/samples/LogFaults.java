@@ -7,6 +7,7 @@ import dev.shardwright.e2e.harness.Elastic;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.external.LogSource;
 import dev.shardwright.e2e.harness.external.LogStack;
+import dev.shardwright.server.ElasticRequests;
 import java.time.Duration;
 
 /** Long faults of a log stack. Each method returns when the fault has ended. Lines can still arrive later. */
@@ -56,7 +57,7 @@ final class LogFaults {
     private void watermarks(String value) {
         Elastic elastic = elasticsearch.elastic();
         Waiting.until("watermarks at " + value, SOON, elasticsearch::progress, () -> elastic.send(
-                        "PUT", "/_cluster/settings", Elastic.diskWatermarks(value, value, value))
+                        "PUT", "/_cluster/settings", ElasticRequests.diskWatermarks(value, value, value))
                 .path("acknowledged")
                 .asBoolean());
     }

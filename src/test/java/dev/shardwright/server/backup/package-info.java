@@ -1,2 +1,2 @@
-/** Repositories, snapshots, schedules and drills. Begin at {@link BackupsOutliveResourcesTest}. */
+/** Repositories, snapshots, schedules and drills. Begin at {@link ScheduleTest}. */
 package dev.shardwright.server.backup;

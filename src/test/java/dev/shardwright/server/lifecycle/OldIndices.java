@@ -1,17 +1,13 @@
-package dev.shardwright.e2e.lifecycle;
+package dev.shardwright.server.lifecycle;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.e2e.backup.RequestedRuns;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.external.SharedFolder;
-import java.time.Duration;
+import dev.shardwright.server.ElasticRequests;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.UserResources;
+import dev.shardwright.server.backup.RequestedRuns;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -23,17 +19,14 @@ import java.util.function.Predicate;
  *
  * @param cluster the cluster in the spec of resources: clusterRef or external
  */
-record OldIndices(Resources resources, Elastic api, String cluster) {
-    static final Duration SOON = Duration.ofMinutes(4);
+public record OldIndices(UserResources resources, ElasticRequests api, String cluster) {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu.MM.dd");
 
-    /** Starts one node with the repository "backups" in a folder. */
-    static OldIndices withRepository(TestNamespace namespace) {
-        String cluster = "clusterRef: {name: single}";
-        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
-        Resources resources = new Resources(namespace)
-                .apply("SnapshotRepository", "backups", cluster + "\nfs: {location: " + SharedFolder.PATH + "}");
-        return new OldIndices(resources, namespace.apply(manifest).awaitGreen().elastic(), cluster);
+    /** The server of the site, with the repository "backups" in a folder. */
+    static OldIndices withRepository(Site site) {
+        OldIndices old = new OldIndices(site, site.elastic(), "clusterRef: {name: es}");
+        old.addRepository("fs: {location: " + site.folder("backups") + "}");
+        return old;
     }
 
     /** The name of the index for that day. */
@@ -42,7 +35,7 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
     }
 
     /** Creates the index for that day, with this number of segments. */
-    String create(int daysAgo, int segments, int documentsEach) {
+    public String create(int daysAgo, int segments, int documentsEach) {
         String index = name(daysAgo);
         api.send(
                 "PUT",
@@ -60,26 +53,26 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
     }
 
     /** Creates the repository "backups" at this location. */
-    void addRepository(String location) {
+    public void addRepository(String location) {
         resources.apply("SnapshotRepository", "backups", cluster + "\n" + location);
-        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");
     }
 
     /** Creates a suspended schedule for the repository "backups", and gives it one run. */
-    void takeOneSnapshot(TestNamespace namespace) {
+    public void takeOneSnapshot() {
         resources.apply("SnapshotSchedule", "often", """
                 schedule: "%s"
                 suspend: true
                 retention: {maxCount: 3}
                 template: {spec: {repositoryRef: {name: backups}}}
                 """.formatted(RequestedRuns.LEAP_DAY));
-        new RequestedRuns(namespace, "often").run("backups");
-        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
+        new RequestedRuns(resources, "often").run("backups");
+        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded");
     }
 
-    void manage() {
+    public void manage() {
         // Nothing is merged near the low watermark, and the nodes share their disk with other programs.
-        api.send("PUT", "/_cluster/settings", Elastic.diskWatermarks("97%", "98%", "99%"));
+        api.send("PUT", "/_cluster/settings", ElasticRequests.diskWatermarks("97%", "98%", "99%"));
         resources.apply("IndexLifecycle", "old", cluster + """
 
                 indices: ["app-*"]
@@ -88,20 +81,16 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
                 """);
     }
 
-    IndexLifecycleStatus status() {
+    public IndexLifecycleStatus status() {
         return resources.get(IndexLifecycle.class, "old").getStatus();
     }
 
-    void await(String what, Duration atMost, Predicate<IndexLifecycleStatus> wanted) {
-        Waiting.until(
-                what,
-                atMost,
-                () -> resources.state(IndexLifecycle.class, "old", "") + " " + status().kept(),
-                () -> Optional.ofNullable(status()).filter(wanted).isPresent());
+    public void await(String what, Predicate<IndexLifecycleStatus> wanted) {
+        resources.until(what, () -> Optional.ofNullable(status()).filter(wanted).isPresent());
     }
 
     /** The state of the index: open or close. Empty if it does not exist. */
-    String state(String index) {
+    public String state(String index) {
         return api.get("/_cluster/state/metadata?filter_path=metadata.indices.*.state")
                 .path("metadata")
                 .path("indices")
@@ -110,7 +99,7 @@ record OldIndices(Resources resources, Elastic api, String cluster) {
                 .asText("");
     }
 
-    long segments(String index) {
+    public long segments(String index) {
         return api.get("/" + index + "/_stats/segments")
                 .at("/_all/total/segments/count")
                 .asLong(-1);

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.backup;
+package dev.shardwright.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,75 +10,64 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.base.kubernetes.status.Conditions;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Console;
-import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.observe.Metrics;
+import dev.shardwright.server.ServerClient;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A schedule that takes a snapshot each minute, with retention and restore drills. */
-@EndToEnd
-@Order(EndToEnd.LONGEST + 3)
+@ServerTest
+@WholeCluster
+@Tag(SuiteShare.FULL)
 @DisplayName("Schedule")
 class ScheduleTest {
-    private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(30);
     private static final int RUNS = 6;
     private static final int KEPT = 3;
     private static final int FAILING_RUNS = 2;
     private static final int DOCUMENTS = 2_500;
-    private static final String METRIC = "shardwright_snapshot_schedule_last_proof_timestamp_seconds";
 
-    private Resources resources;
-    private Metrics metrics;
-    private Elastic api;
+    private Site site;
+    private ServerClient api;
 
     @Test
     @DisplayName("schedule each minute: three of six snapshots are kept, and drills restore them; while later ones"
             + " fail, the last successful one is kept")
-    void appliesRetentionAndKeepsLastSuccessfulSnapshot(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("schedule");
-        resources = new Resources(namespace);
-        metrics = new Metrics(namespace, operator);
-        ClusterManifest manifest = SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single"));
-        resources.apply("SnapshotRepository", "backups", """
-                clusterRef: {name: single}
-                fs: {location: %s/schedule}
-                """.formatted(SharedFolder.PATH));
-        api = namespace.apply(manifest).awaitGreen().elastic();
+    void appliesRetentionAndKeepsLastSuccessfulSnapshot(Site given) {
+        site = given;
+        site.apply(
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: es}\nfs: {location: " + site.folder("backups") + "}");
+        api = site.elastic();
         index("logs", DOCUMENTS - 500);
         index("orders", 500);
-        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
-        Instant began = Instant.now();
+        site.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");
+        Instant began = site.now();
 
         applySchedule(KEPT);
         threeOfSixAreKept();
         drillIsReportedAndCleanedUp(began);
         lastSuccessfulSnapshotIsKept();
-        resources.delete(SnapshotSchedule.class, "often", DELETION_TIMEOUT);
+        site.delete(SnapshotSchedule.class, "often");
     }
 
     private void threeOfSixAreKept() {
         NavigableSet<String> seen = new TreeSet<>();
-        Waiting.until(RUNS + " successful runs", Duration.ofMinutes(RUNS + 3), this::state, () -> {
+        until(RUNS + " successful runs", () -> {
             List<Snapshot> successful = all("True");
             successful.forEach(snapshot -> seen.add(snapshot.getMetadata().getName()));
             // An expired Snapshot is deleted later if the next run is near.
@@ -88,13 +77,13 @@ class ScheduleTest {
                     .hasSizeBetween(Math.min(KEPT, seen.size()), KEPT + 1);
             return seen.size() >= RUNS;
         });
-        Waiting.until("the newest " + KEPT + " kept, as resources and in the repository", SOON, this::state, () -> {
+        until("the newest " + KEPT + " kept, as resources and in the repository", () -> {
             NavigableSet<String> successful = successful();
             seen.addAll(successful);
             return successful.equals(newest(seen)) && inRepository().equals(taken()) && status().kept() == KEPT;
         });
         assertThat(reason("Ready")).isEqualTo("True Scheduled");
-        resources.checkClaims(SnapshotSchedule.class, "often");
+        site.checkClaims(SnapshotSchedule.class, "often");
         for (JsonNode snapshot : snapshots()) {
             assertThat(StreamSupport.stream(snapshot.path("indices").spliterator(), false)
                             .map(JsonNode::asText))
@@ -106,34 +95,25 @@ class ScheduleTest {
 
     /** Checks the result of the last drill, and that its scratch indices are deleted. */
     private void drillIsReportedAndCleanedUp(Instant began) {
-        Waiting.until(
+        until(
                 "the cleanup of a drill",
-                SOON,
-                this::state,
                 () -> status().lastProof() != null
                         && status().lastProof().name().equals(status().clearedDrill()));
         ScheduledRun proof = status().lastProof();
-        Console.print("  proof: " + proof);
         assertThat(proof.message())
                 .matches("often-[0-9]{8}-[0-9]{6}: " + DOCUMENTS
                         + " documents in 2 indices, as expected. From snapshot .*");
-        Restore drill = resources.get(Restore.class, proof.name());
+        Restore drill = site.get(Restore.class, proof.name());
         assertThat(proof.at()).isEqualTo(drill.getStatus().finishedAt());
         assertThat(proof.message()).startsWith(drill.getSpec().snapshotRef().name() + ":");
-        assertThat(Instant.parse(proof.at())).isBetween(began, Instant.now());
-        Waiting.until(
-                "the time of the last drill in the metrics",
-                SOON,
-                this::state,
-                () -> metrics.value(METRIC, "often").orElseThrow()
-                        == (double) Instant.parse(status().lastProof().at()).getEpochSecond());
+        assertThat(Instant.parse(proof.at())).isBetween(began, site.now());
         assertThat(
                         status().lastFailedDrill() == null
                                 ? ""
                                 : status().lastFailedDrill().message())
                 .as("the last failed drill")
                 .matches("|skipped: there is no successful snapshot");
-        Waiting.until("no scratch index left", SOON, this::state, () -> api.get(
+        until("no scratch index left", () -> api.get(
                         "/_cat/indices/.shardwright.drill.*?expand_wildcards=all&format=json")
                 .isEmpty());
     }
@@ -141,49 +121,45 @@ class ScheduleTest {
     /** An index with an unassigned shard makes every snapshot of all indices fail. */
     private void lastSuccessfulSnapshotIsKept() {
         applySchedule(1);
-        Waiting.until("one kept", SOON, this::state, () -> successful().size() == 1);
+        until("one kept", () -> successful().size() == 1);
         api.send(
                 "PUT",
                 "/stuck?wait_for_active_shards=0",
                 "{\"settings\":{\"index.routing.allocation.require._name\":\"nobody\",\"number_of_replicas\":0}}");
-        Waiting.until("a run that fails", SOON, this::state, () -> !failed().isEmpty());
+        until("a run that fails", () -> !failed().isEmpty());
         String last = successful().getFirst();
-        Waiting.until("runs that fail", Duration.ofMinutes(FAILING_RUNS + 2), this::state, () -> {
+        until("runs that fail", () -> {
             assertThat(successful()).containsExactly(last);
             assertThat(inRepository()).containsAll(taken());
             return failed().size() >= FAILING_RUNS;
         });
         Snapshot bad = failed().getLast();
-        Condition why = resources
-                .condition(Snapshot.class, bad.getMetadata().getName(), "Succeeded")
+        Condition why = site.condition(Snapshot.class, bad.getMetadata().getName(), "Succeeded")
                 .orElseThrow();
-        Console.print("  failed: " + why.getReason() + ": " + why.getMessage());
         assertThat(why.getReason()).isEqualTo("ShardsMissing");
         assertThat(why.getMessage()).contains("[stuck]", "Create a new Snapshot without these indices");
-        Waiting.until(
-                "not protected", SOON, this::state, () -> reason("Protected").equals("False LastRunFailed"));
+        until("not protected", () -> reason("Protected").equals("False LastRunFailed"));
         assertThat(status().lastSuccess().name()).isEqualTo(last);
 
-        resources.apply("Restore", "rescue", """
+        site.apply("Restore", "rescue", """
                 snapshotRef: {name: %s}
                 rename: {pattern: (.+), replacement: rescued-$1}
                 """.formatted(last));
-        resources.await(Restore.class, "rescue", "Succeeded", "True", "Verified", SOON);
+        site.await(Restore.class, "rescue", "Succeeded", "True", "Verified");
         assertThat(api.count("rescued-*")).isEqualTo(DOCUMENTS);
         api.send("DELETE", "/rescued-logs,rescued-orders,stuck", null);
 
-        Waiting.until(
+        until(
                 "a newer successful Snapshot to replace it",
-                SOON,
-                this::state,
                 () -> successful().size() == 1
                         && !successful().contains(last)
                         && inRepository().equals(taken()));
-        resources.await(SnapshotSchedule.class, "often", "Protected", "True", "LastRunSucceeded", SOON);
+        until("protected again", () -> reason("Protected").equals("True LastRunSucceeded"));
+        site.checkClaims(SnapshotSchedule.class, "often");
     }
 
     private void applySchedule(int count) {
-        resources.apply("SnapshotSchedule", "often", """
+        site.apply("SnapshotSchedule", "often", """
                 schedule: "* * * * *"
                 retention: {maxCount: %d}
                 template: {spec: {repositoryRef: {name: backups}}}
@@ -197,12 +173,11 @@ class ScheduleTest {
     }
 
     private SnapshotScheduleStatus status() {
-        return resources.get(SnapshotSchedule.class, "often").getStatus();
+        return site.get(SnapshotSchedule.class, "often").getStatus();
     }
 
     private String reason(String type) {
-        return resources
-                .condition(SnapshotSchedule.class, "often", type)
+        return site.condition(SnapshotSchedule.class, "often", type)
                 .map(c -> c.getStatus() + " " + c.getReason())
                 .orElse("");
     }
@@ -217,7 +192,7 @@ class ScheduleTest {
     }
 
     private List<Snapshot> all(String succeeded) {
-        return resources.all(Snapshot.class).stream()
+        return site.all(Snapshot.class).stream()
                 .filter(s -> s.getMetadata().getDeletionTimestamp() == null && s.getStatus() != null)
                 .filter(s -> s.getStatus().conditions().stream()
                         .anyMatch(c ->
@@ -242,8 +217,20 @@ class ScheduleTest {
         return names.descendingSet().stream().limit(KEPT).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private String state() {
-        return "good " + successful() + ", " + failed().size() + " failed; "
-                + resources.state(SnapshotSchedule.class, "often", "");
+    /** Waits, and skips the rest of the minute whenever nothing is left to do in it. */
+    private void until(String what, BooleanSupplier condition) {
+        site.until(what, () -> {
+            boolean isDone = condition.getAsBoolean();
+            if (!isDone
+                    && site.isIdle()
+                    && site.all(Snapshot.class).stream()
+                            .allMatch(one -> one.hasFinished() && !one.isMarkedForDeletion())
+                    && site.all(Restore.class).stream().allMatch(Restore::hasFinished)) {
+                Instant now = site.now();
+                site.skip(Duration.between(
+                        now, now.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60)));
+            }
+            return isDone;
+        });
     }
 }

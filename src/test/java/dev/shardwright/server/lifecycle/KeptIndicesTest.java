@@ -1,75 +1,53 @@
-package dev.shardwright.e2e.lifecycle;
+package dev.shardwright.server.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.KeptIndex;
-import dev.shardwright.e2e.backup.RequestedRuns;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import java.time.Duration;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
+import dev.shardwright.server.backup.RequestedRuns;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Indices that are old enough for a rule, but that must stay as they are. */
-@EndToEnd
+@ServerTest
+@WholeCluster
+@Tag(SuiteShare.FULL)
 @DisplayName("Indices that are kept")
-@Tag("full")
 class KeptIndicesTest {
-    private static TestNamespace namespace;
-    private static Resources resources;
-    private static OldIndices old;
-
-    @BeforeAll
-    static void cluster(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        namespace = namespaces.open("kept");
-        old = OldIndices.withRepository(namespace);
-        resources = old.resources();
-    }
-
-    @AfterEach
-    void deleteLifecycleAndIndices() {
-        resources.delete(IndexLifecycle.class, "old", OldIndices.SOON);
-        old.api()
-                .get("/_cat/indices/app-*?format=json&expand_wildcards=all")
-                .findValuesAsText("index")
-                .forEach(index -> old.api().send("DELETE", "/" + index, null));
-    }
-
     @Test
     @DisplayName("index that is in no snapshot, or has more documents than its snapshot: it is kept, and the status"
             + " explains why")
-    void withoutCompleteSnapshot() {
+    void withoutCompleteSnapshot(Site site) {
+        OldIndices old = OldIndices.withRepository(site);
         String grown = old.create(400, 1, 10);
-        old.takeOneSnapshot(namespace);
+        old.takeOneSnapshot();
         old.api().index(grown, 11);
         String missing = old.create(401, 1, 10);
         old.manage();
 
-        resources.await(IndexLifecycle.class, "old", "Ready", "False", "DeletionBlocked", OldIndices.SOON);
-        old.await("both are kept", OldIndices.SOON, status -> status.kept().size() == 2);
+        site.await(IndexLifecycle.class, "old", "Ready", "False", "DeletionBlocked");
+        old.await("both are kept", status -> status.kept().size() == 2);
         assertThat(old.status().kept())
                 .extracting(KeptIndex::index, KeptIndex::reason)
                 .containsExactlyInAnyOrder(tuple(grown, "AwaitsSnapshot"), tuple(missing, "NotInSnapshot"));
         assertThat(old.status().kept().toString()).contains("it has 11 documents, and Snapshot often-");
         assertThat(old.api().count(grown)).isEqualTo(11);
 
-        new RequestedRuns(namespace, "often").run("backups");
-        old.await("deleted after the next snapshot", Duration.ofMinutes(12), status -> status.deletions() == 2);
+        new RequestedRuns(site, "often").run("backups");
+        old.await("deleted after the next snapshot", status -> status.deletions() == 2);
     }
 
     @Test
     @DisplayName("aliases can still be searched, and an index that fails their searches is reported")
-    void aliases() {
+    void aliases(Site site) {
+        OldIndices old = OldIndices.withRepository(site);
         String plain = old.create(60, 1, 10);
         String searched = old.create(61, 1, 10);
         String closed = old.create(62, 1, 10);
@@ -78,8 +56,8 @@ class KeptIndicesTest {
             old.api().send("PUT", "/" + index + "/_alias/of-" + index, "{\"is_write_index\": false}");
         }
         old.api().send("POST", "/" + closed + "/_close", null);
-        old.resources().apply("IndexLifecycle", "old", """
-                clusterRef: {name: single}
+        site.apply("IndexLifecycle", "old", """
+                clusterRef: {name: es}
                 indices: ["app-*"]
                 rules: {closeAfter: 30d, deleteAfter: 1y}
                 allowDeletionWithoutSnapshot: true
@@ -87,7 +65,6 @@ class KeptIndicesTest {
 
         old.await(
                 "all rules applied",
-                OldIndices.SOON,
                 status -> status.current() == null && old.state(plain).equals("close"));
         assertThat(old.status().kept())
                 .extracting(index -> index.reason() + " " + index.index())

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.restore;
+package dev.shardwright.server.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,53 +9,46 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.external.SharedFolder;
-import dev.shardwright.e2e.harness.run.ClusterInUse;
+import dev.shardwright.server.IndicesInUse;
+import dev.shardwright.server.ServerClient;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Indices as in production: with rollover aliases, allocation filters and blocks, and system indices. */
-@EndToEnd
-@Tag("full")
-@Order(EndToEnd.LONGEST + 5)
+@ServerTest
+@WholeCluster
+@Tag(SuiteShare.FULL)
 @DisplayName("Real indices")
+// The tests that move the clock of the operator are the last.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealIndicesTest {
-    private static final Duration SOON = Duration.ofMinutes(3);
 
-    private static Resources resources;
-    private static Elastic api;
+    private static Site site;
+    private static ServerClient api;
 
     @BeforeAll
-    static void cluster(TestNamespaces namespaces, Operator operator) {
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("real");
-        resources = new Resources(namespace);
-        resources.apply("SnapshotRepository", "backups", """
-                clusterRef: {name: single}
-                fs: {location: %s/real}
-                """.formatted(SharedFolder.PATH));
-        Cluster cluster = namespace
-                .apply(SharedFolder.in(namespace).mountedBy(ClusterManifest.load("single")))
-                .awaitGreen();
-        ClusterInUse.fill(cluster);
-        api = cluster.elastic();
-        resources.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified", SOON);
+    static void cluster(Site given) {
+        site = given;
+        site.apply(
+                "SnapshotRepository",
+                "backups",
+                "clusterRef: {name: es}\nfs: {location: " + site.folder("backups") + "}");
+        IndicesInUse.fill(site);
+        api = site.elastic();
+        site.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");
     }
 
     @Test
@@ -65,18 +58,18 @@ class RealIndicesTest {
         api.send("PUT", "/app-000001", """
                 {"settings": {"number_of_replicas": 0}, "aliases": {"app": {"is_write_index": true}}}""");
         api.send("POST", "/app/_doc?refresh=true", "{\"a\":1}");
-        resources.apply("Snapshot", "app", "repositoryRef: {name: backups}\nindices: [app-000001]\n");
-        resources.await(Snapshot.class, "app", "Succeeded", "True", "Completed", SOON);
+        site.apply("Snapshot", "app", "repositoryRef: {name: backups}\nindices: [app-000001]\n");
+        site.await(Snapshot.class, "app", "Succeeded", "True", "Completed");
         api.send("POST", "/app/_rollover", null);
         api.send("DELETE", "/app-000001", null);
 
-        resources.apply("Restore", "app", "snapshotRef: {name: app}\nincludeAliases: true\n");
+        site.apply("Restore", "app", "snapshotRef: {name: app}\nincludeAliases: true\n");
         assertThat(awaitResult("app", "False", "AliasConflict"))
                 .startsWith("these aliases would have two write indices: app (app-000001 and app-000002).")
                 .contains("Set spec.includeAliases to false");
 
-        String name = resources.get(Snapshot.class, "app").getStatus().snapshot();
-        resources.apply("Restore", "app-foreign", """
+        String name = site.get(Snapshot.class, "app").getStatus().snapshot();
+        site.apply("Restore", "app-foreign", """
                 repositoryRef: {name: backups}
                 snapshot: %s
                 verification: None
@@ -86,16 +79,15 @@ class RealIndicesTest {
                 .contains("alias [app] has more than one write index")
                 .endsWith("Set spec.includeAliases to false");
 
-        resources.apply("Restore", "app-copy", """
+        site.apply("Restore", "app-copy", """
                 snapshotRef: {name: app}
                 rename: {pattern: (.+), replacement: copy-$1}
                 """);
         awaitResult("app-copy", "True", "Verified");
-        resources.apply("Restore", "app-alone", "snapshotRef: {name: app}\n");
+        site.apply("Restore", "app-alone", "snapshotRef: {name: app}\n");
         assertThat(awaitResult("app-alone", "True", "Verified")).contains("app of app-000001");
         api.send("DELETE", "/app-000001", null);
-        resources.apply(
-                "Restore", "app-unknown", "repositoryRef: {name: backups}\nverification: None\nsnapshot: " + name);
+        site.apply("Restore", "app-unknown", "repositoryRef: {name: backups}\nverification: None\nsnapshot: " + name);
         assertThat(awaitResult("app-unknown", "True", "NotVerified")).contains("PUT /app-000001/_alias/<alias>");
         assertThat(api.get("/app-*/_alias/app").fieldNames()).toIterable().containsExactly("app-000002");
     }
@@ -114,7 +106,7 @@ class RealIndicesTest {
         api.send("PUT", "/items-2", "{\"settings\": {\"number_of_replicas\": 0}, \"aliases\": {\"items\": {}}}");
         api.index("items-2", 5);
 
-        resources.apply("Restore", "items", "repositoryRef: {name: backups}\nsnapshot: by-hand\nverification: None\n");
+        site.apply("Restore", "items", "repositoryRef: {name: backups}\nsnapshot: by-hand\nverification: None\n");
         String result = awaitResult("items", "True", "NotVerified");
 
         api.send("POST", "/items/_doc?refresh=true", "{}");
@@ -135,12 +127,12 @@ class RealIndicesTest {
             api.index("held-" + block, 3);
         }
         api.send("PUT", "/held-read_only/_block/read_only", null);
-        resources.apply("Snapshot", "held", "repositoryRef: {name: backups}\nindices: [held-*]\n");
-        resources.await(Snapshot.class, "held", "Succeeded", "True", "Completed", SOON);
+        site.apply("Snapshot", "held", "repositoryRef: {name: backups}\nindices: [held-*]\n");
+        site.await(Snapshot.class, "held", "Succeeded", "True", "Completed");
         blocks.forEach(
                 block -> api.send("PUT", "/held-" + block + "/_settings", "{\"index.blocks." + block + "\": true}"));
 
-        resources.apply("Restore", "held", """
+        site.apply("Restore", "held", """
                 snapshotRef: {name: held}
                 conflict: Overwrite
                 includeAliases: false
@@ -148,11 +140,8 @@ class RealIndicesTest {
                 """);
 
         // The result is checked by counting, which needs the indices without their blocks.
-        Waiting.until(
-                "the end of the Restore",
-                SOON,
-                () -> resources.state(Restore.class, "held", "Succeeded"),
-                () -> resources.get(Restore.class, "held").hasFinished());
+        site.until(
+                "the end of the Restore", () -> site.get(Restore.class, "held").hasFinished());
         for (String block : blocks.subList(0, 3)) {
             String index = "held-" + block;
             assertThat(api.get("/_cluster/state/metadata/" + index)
@@ -172,7 +161,7 @@ class RealIndicesTest {
     void systemClosedAndBlockedIndices() {
         api.index("web", 10);
         api.send("POST", "/web/_forcemerge?wait_for_completion=false", null);
-        Waiting.until("the system index .tasks", SOON, () -> "", () -> api.get(
+        site.until("the system index .tasks", () -> api.get(
                         "/_cluster/state/metadata/.tasks?expand_wildcards=all&ignore_unavailable=true"
                                 + "&filter_path=metadata.indices.*.system")
                 .toString()
@@ -182,13 +171,12 @@ class RealIndicesTest {
         api.index("web-blocked", 10);
         api.send("PUT", "/web-blocked/_block/read", null);
 
-        resources.apply("Snapshot", "web", "repositoryRef: {name: backups}\nindices: [web*, \".*\"]\n");
-        assertThat(resources
-                        .await(Snapshot.class, "web", "Succeeded", "True", "Completed", SOON)
+        site.apply("Snapshot", "web", "repositoryRef: {name: backups}\nindices: [web*, \".*\"]\n");
+        assertThat(site.await(Snapshot.class, "web", "Succeeded", "True", "Completed")
                         .getMessage())
                 .contains("web-closed (it is closed)", "web-blocked (cluster_block_exception", "policies", "tasks");
         JsonNode taken = api.get("/_snapshot/backups/"
-                        + resources.get(Snapshot.class, "web").getStatus().snapshot())
+                        + site.get(Snapshot.class, "web").getStatus().snapshot())
                 .path("snapshots")
                 .path(0);
         assertThat(taken.path("include_global_state").asBoolean()).isTrue();
@@ -199,20 +187,23 @@ class RealIndicesTest {
 
     @Test
     @DisplayName("an allocation filter that matches no node is reported before anything changes")
-    void allocationFilter(Operator operator) {
+    @Order(Order.DEFAULT + 2)
+    void allocationFilter() {
         api.index("geo", 10);
         // A started shard stays on its node if no other one matches.
         api.send("PUT", "/geo/_settings", """
                 {"index.number_of_replicas": 0, "index.routing.allocation.require.temp": "hot"}""");
-        resources.apply("Snapshot", "geo", "repositoryRef: {name: backups}\nindices: [geo]\n");
-        resources.await(Snapshot.class, "geo", "Succeeded", "True", "Completed", SOON);
+        site.apply("Snapshot", "geo", "repositoryRef: {name: backups}\nindices: [geo]\n");
+        site.await(Snapshot.class, "geo", "Succeeded", "True", "Completed");
         api.send("DELETE", "/geo", null);
 
         String restore = "snapshotRef: {name: geo}\n";
-        // The Restore waits two minutes for a matching node, and again after each restart of the operator.
-        operator.exclusively(() -> {
-            resources.apply("Restore", "geo", restore);
-            awaitResult("geo", "False", "NoMatchingNode");
+        site.apply("Restore", "geo", restore);
+        site.until("the end of its two minutes of waiting for a matching node", () -> {
+            if (site.isIdle()) {
+                site.skip(Duration.ofSeconds(30));
+            }
+            return site.get(Restore.class, "geo").hasFinished();
         });
         assertThat(awaitResult("geo", "False", "NoMatchingNode"))
                 .startsWith(
@@ -220,7 +211,7 @@ class RealIndicesTest {
                 .contains("spec.ignoreIndexSettings: [index.routing.allocation.require.temp]");
         assertThat(api.refusal("GET", "/geo", null)).contains("index_not_found_exception");
 
-        resources.apply(
+        site.apply(
                 "Restore", "geo-anywhere", restore + "ignoreIndexSettings: [index.routing.allocation.require.temp]\n");
         awaitResult("geo-anywhere", "True", "Verified");
         assertThat(api.count("geo")).isEqualTo(10);
@@ -228,22 +219,27 @@ class RealIndicesTest {
 
     @Test
     @DisplayName("no search finds the copies of a drill, also not those of a data stream")
+    @Order(Order.DEFAULT + 1)
     void drillIsHidden() {
         api.send("PUT", "/_index_template/drilled", """
                 {"index_patterns": ["drilled-events"], "data_stream": {}, "template": {"settings": {"number_of_replicas": 0}}}""");
         api.send("POST", "/drilled-events/_doc?refresh=true", "{\"@timestamp\": \"2026-01-01\"}");
         api.send("PUT", "/drilled-orders", "{\"settings\": {\"number_of_replicas\": 0}}");
         api.index("drilled-orders", 20);
-        resources.apply("SnapshotSchedule", "drilled", """
+        site.apply("SnapshotSchedule", "drilled", """
                 schedule: "* * * * *"
                 template: {spec: {repositoryRef: {name: backups}, indices: [drilled-*]}}
                 drill: {schedule: "* * * * *", scratchIndices: {}}
                 """);
         Supplier<Optional<ScheduledRun>> proof = () -> Optional.ofNullable(
-                        resources.get(SnapshotSchedule.class, "drilled").getStatus())
+                        site.get(SnapshotSchedule.class, "drilled").getStatus())
                 .map(SnapshotScheduleStatus::lastProof);
 
-        Waiting.until("a drill", SOON, () -> "", () -> {
+        site.skip(Duration.ofMinutes(1));
+        site.await(SnapshotSchedule.class, "drilled", "Protected", "True", "LastRunSucceeded");
+        site.skip(Duration.ofMinutes(1));
+
+        site.until("a drill", () -> {
             JsonNode found = api.get("/*drilled*/_count");
             assertThat(found.path("count").asInt()).isEqualTo(21);
             assertThat(found.at("/_shards/total").asInt()).isEqualTo(2);
@@ -253,7 +249,7 @@ class RealIndicesTest {
         assertThat(proof.get().orElseThrow().message()).contains("21 documents in 2 indices");
         assertThat(api.get("/_cat/indices/.shardwright.*?expand_wildcards=all&format=json"))
                 .isEmpty();
-        resources.delete(SnapshotSchedule.class, "drilled", SOON);
+        site.delete(SnapshotSchedule.class, "drilled");
     }
 
     private static String repository() {
@@ -261,8 +257,6 @@ class RealIndicesTest {
     }
 
     private static String awaitResult(String restore, String status, String reason) {
-        return resources
-                .await(Restore.class, restore, "Succeeded", status, reason, SOON)
-                .getMessage();
+        return site.await(Restore.class, restore, "Succeeded", status, reason).getMessage();
     }
 }

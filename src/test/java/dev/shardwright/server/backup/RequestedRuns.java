@@ -1,11 +1,8 @@
-package dev.shardwright.e2e.backup;
+package dev.shardwright.server.backup;
 
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.Waiting;
-import java.time.Duration;
+import dev.shardwright.server.UserResources;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -14,11 +11,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Adds runs to a schedule, so that a test decides when they happen, and waits for no full minute. */
-public record RequestedRuns(TestNamespace namespace, String schedule) {
+public record RequestedRuns(UserResources resources, String schedule) {
     /** The times of such a schedule. With frequent ones it would run, or if suspended, soon report missed runs. */
     public static final String LEAP_DAY = "0 3 29 2 *";
 
-    private static final Duration SOON = Duration.ofMinutes(4);
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -29,13 +25,12 @@ public record RequestedRuns(TestNamespace namespace, String schedule) {
 
     /** @param indices the patterns in the template of the schedule. None stands for the whole cluster */
     public String run(String repository, List<String> indices) {
-        Resources resources = new Resources(namespace);
-        Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant due = resources.now().truncatedTo(ChronoUnit.SECONDS);
         while (resources.find(Snapshot.class, name(due)).isPresent()) {
             due = due.plusSeconds(1);
         }
         String name = name(due);
-        namespace.apply("""
+        resources.apply("""
                 apiVersion: shardwright.dev/v1alpha1
                 kind: Snapshot
                 metadata:
@@ -44,7 +39,7 @@ public record RequestedRuns(TestNamespace namespace, String schedule) {
                   annotations: {shardwright.dev/scheduled-at: "%s", shardwright.dev/default-deletion-policy: Retain}
                 spec: %s
                 """.formatted(name, schedule, due, spec(repository, indices)));
-        Waiting.until("the run " + name, SOON, () -> resources.state(Snapshot.class, name, ""), () -> resources
+        resources.until("the run " + name, () -> resources
                 .get(SnapshotSchedule.class, schedule)
                 .getStatus()
                 .lastSuccess()

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.harness;
+package dev.shardwright.server;
 
 /**
  * Keeps restores running until the test releases them, however slow the machine is. Elasticsearch accepts a restore and
@@ -8,14 +8,14 @@ public final class HeldRestores {
     private static final String LIMIT =
             "{\"persistent\": {\"cluster.routing.allocation.node_initial_primaries_recoveries\": %s}}";
 
-    private final Elastic api;
+    private final ElasticRequests api;
 
-    private HeldRestores(Elastic api) {
+    private HeldRestores(ElasticRequests api) {
         this.api = api;
     }
 
     /** Holds the restores that start from now on. */
-    public static HeldRestores in(Elastic api) {
+    public static HeldRestores in(ElasticRequests api) {
         api.send("PUT", "/_cluster/settings", LIMIT.formatted("0"));
         return new HeldRestores(api);
     }

@@ -1,0 +1,2 @@
+/** IndexLifecycles. Begin at {@link KeptIndicesTest}. */
+package dev.shardwright.server.lifecycle;
