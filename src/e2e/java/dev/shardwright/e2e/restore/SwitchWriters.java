@@ -22,6 +22,9 @@ final class SwitchWriters implements AutoCloseable {
                "analyzer": {"default": {"tokenizer": "standard", "filter": ["long"]}}}},
              "mappings": {"dynamic": false, "properties": {"text": {"type": "text", "index_options": "docs", "norms": false}}}}""";
 
+    /** Without a pause, the requests that the block refuses would take the processors from a restarted operator. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
     private static final int SLOW_DOCUMENTS = 100;
     private static final int WORDS = 2000;
     private static final int MOST_NEW_INDICES = 3;
@@ -33,9 +36,9 @@ final class SwitchWriters implements AutoCloseable {
     SwitchWriters(Cluster cluster, int round) {
         this.cluster = cluster;
         AtomicInteger indices = new AtomicInteger();
-        start(Duration.ofMillis(200), "{\"create\":{\"_index\":\"app-orders\"}}\n{}\n", "");
+        start("{\"create\":{\"_index\":\"app-orders\"}}\n{}\n", "");
         // Without the operator's refresh, this request would keep its task, and the handover would never end.
-        start(Duration.ofMillis(200), "{\"create\":{\"_index\":\"app-unrefreshed\"}}\n{}\n", "?refresh=wait_for");
+        start("{\"create\":{\"_index\":\"app-unrefreshed\"}}\n{}\n", "?refresh=wait_for");
         writers.add(Repeatedly.every(
                 "new indices",
                 Duration.ofSeconds(1),
@@ -48,14 +51,11 @@ final class SwitchWriters implements AutoCloseable {
     /** Sends slow bulk requests, one after the other. Their few distinct terms cost time, and little room. */
     void startSlowBulk() {
         String text = IntStream.range(0, WORDS).mapToObj(word -> "w" + word % 7).collect(Collectors.joining(" "));
-        start(
-                Duration.ofMillis(1),
-                ("{\"create\":{\"_index\":\"app-slow\"}}\n{\"text\":\"" + text + "\"}\n").repeat(SLOW_DOCUMENTS),
-                "");
+        start(("{\"create\":{\"_index\":\"app-slow\"}}\n{\"text\":\"" + text + "\"}\n").repeat(SLOW_DOCUMENTS), "");
     }
 
-    private void start(Duration interval, String bulk, String parameters) {
-        writers.add(Repeatedly.every("writer", interval, () -> send(bulk, parameters)));
+    private void start(String bulk, String parameters) {
+        writers.add(Repeatedly.every("writer", PAUSE, () -> send(bulk, parameters)));
     }
 
     private void send(String bulk, String parameters) {
