@@ -75,6 +75,25 @@ class ReplacedIndexTest {
     }
 
     @Test
+    void documentsAreNeverSentToACopyThatWasReplacedItself() {
+        world.edit("indices: {" + NEW + ", goods-3: {copyFrom: goods-2, aliases: {goods: {}}}}");
+        FakeContent.Index replaced = world.content.indices.get("goods-2");
+        replaced.set(CopyMarkers.COPY_TO, "goods-3");
+        FakeContent.Index copy = new FakeContent.Index();
+        copy.set("index.creation_date", "2500");
+        copy.mappings.setAll(replaced.mappings.deepCopy());
+        copy.mappings.withArray("/_meta/" + CopyMarkers.EARLIER).add("goods-2");
+        copy.aliases.putAll(replaced.aliases);
+        replaced.aliases.clear();
+        world.content.indices.put("goods-3", copy);
+        create(AFTER_COPY, 1);
+
+        world.settle();
+
+        assertThat(world.status().problems()).singleElement().asString().contains("goods-3", "goods-1 exists again");
+    }
+
+    @Test
     void restoredIndexIsNoProblem() {
         create(BEFORE_COPY, 10);
 

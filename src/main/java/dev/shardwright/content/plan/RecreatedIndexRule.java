@@ -38,7 +38,10 @@ public final class RecreatedIndexRule {
      */
     public static List<String> recreated(String name, Map<String, StoredIndex> existing) {
         StoredIndex copy = existing.get(name);
-        if (copy == null || copy.setting(CopyMarkers.COPY_FROM).isPresent()) {
+        // A copy that is unfinished, or that was replaced itself, is no place for the documents.
+        if (copy == null
+                || copy.setting(CopyMarkers.COPY_FROM).isPresent()
+                || copy.setting(CopyMarkers.COPY_TO).isPresent()) {
             return List.of();
         }
         return CopyMarkers.earlier(copy.mappings().path("_meta")).stream()

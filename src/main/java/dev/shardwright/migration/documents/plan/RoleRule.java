@@ -25,7 +25,7 @@ public record RoleRule(String old, NewIndexBody next) {
 
     /** The privileges that lose nothing when the name that they are granted for becomes an alias. */
     private static final Set<String> SAME_FOR_ALIAS = Set.of(
-            "create_doc", "create_index", "auto_configure", "view_index_metadata", "monitor", "maintenance", "manage");
+            "create_doc", "create_index", "auto_configure", "view_index_metadata", "monitor");
 
     /** The other privileges that include a privilege, besides all. */
     private static final Map<String, List<String>> INCLUDED_IN = Map.of(

@@ -66,7 +66,7 @@ class RoleRuleTest {
         assertThat(stops(entries)).isFalse();
     }
 
-    /** Each row is what Elasticsearch 9.3 answers. */
+    /** Each row is what Elasticsearch 9.3 answers. The last two only lose the refresh of a shard on another node. */
     @ParameterizedTest
     @CsvSource({
         "read,true",
@@ -78,8 +78,8 @@ class RoleRuleTest {
         "create_doc,false",
         "view_index_metadata,false",
         "monitor,false",
-        "maintenance,false",
-        "manage,false"
+        "maintenance,true",
+        "manage,true"
     })
     void nameThatBecomesAnAliasLosesOnlySomePrivileges(String privilege, boolean stops) {
         assertThat(obstacle("aliases: {goods-1: {}}", "shop", ONLY_OLD.replace("read", privilege))
