@@ -260,6 +260,34 @@ class WriteBlockLimitTest {
         assertThat(old.isWritable()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 12, 14})
+    void slowMasterAfterALongLastRoundKeepsTheLimit(int seconds) {
+        copy(1, "goods");
+        podDiesInBlock(() -> blocks.size() == 1
+                && world.clock.now() < blocks.getFirst().from() + 1000L * seconds);
+        AtomicBoolean isSlow = new AtomicBoolean();
+        world.operator.outcomes = receiver -> {
+            String request = world.operator.request;
+            isSlow.compareAndSet(false, request.equals("changeAliases"));
+            if (!isSlow.get()
+                    || used().isWritable()
+                    || !Set.of("changeAliases", "putSettings", "moveAliases").contains(request)) {
+                return RequestOutcome.Answered;
+            }
+            Duration update = Duration.ofSeconds(2);
+            if (!CallDeadline.limit(update).equals(update)) {
+                return hang(RequestOutcome.LostAfter);
+            }
+            world.clock.advance(update);
+            return RequestOutcome.Answered;
+        };
+        world.run(120);
+
+        assertShortBlocks();
+        assertSwitched();
+    }
+
     @Test
     void cloneThatTakesTooLongIsGivenUp() {
         copy(1, "goods-1").operator.outcomes = receiver ->
@@ -278,7 +306,7 @@ class WriteBlockLimitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {16, 19, 50, 500})
+    @ValueSource(ints = {12, 14, 16, 19, 50, 500})
     void roundThatWouldNotFitIsFollowedByNoBlock(int seconds) {
         copy(1, "goods");
         roundsTake(round -> seconds);
@@ -290,7 +318,7 @@ class WriteBlockLimitTest {
 
     /** @param percent of the time of a round that the next one takes */
     @ParameterizedTest
-    @CsvSource({"10, 100", "400, 30", "200, 85"})
+    @CsvSource({"9, 100", "400, 30", "200, 85"})
     void slowCopyThatCatchesUpIsNeverStalled(int first, int percent) {
         copy(1, "goods");
         roundsTake(round -> (int) (first * Math.pow(percent / 100.0, round)));
