@@ -261,7 +261,7 @@ class WriteBlockLimitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 12, 14})
+    @ValueSource(ints = {10, 12, 13, 14})
     void slowMasterAfterALongLastRoundKeepsTheLimit(int seconds) {
         copy(1, "goods");
         podDiesInBlock(() -> blocks.size() == 1
@@ -275,12 +275,10 @@ class WriteBlockLimitTest {
                     || !Set.of("changeAliases", "putSettings", "moveAliases").contains(request)) {
                 return RequestOutcome.Answered;
             }
-            Duration update = Duration.ofSeconds(2);
-            if (!CallDeadline.limit(update).equals(update)) {
-                return hang(RequestOutcome.LostAfter);
-            }
+            Duration update = Duration.ofMillis(2500);
+            boolean isInTime = CallDeadline.limit(update).equals(update);
             world.clock.advance(update);
-            return RequestOutcome.Answered;
+            return isInTime ? RequestOutcome.Answered : RequestOutcome.LostAfter;
         };
         world.run(120);
 
