@@ -99,7 +99,7 @@ spec:
                         \ repeat its writes for longer than this. A change does not\
                         \ begin a copy again."
                       maximum: 604800
-                      minimum: 10
+                      minimum: 15
                       type: integer
                     maxBytesPerSec:
                       description: "How fast each copy reads its old index, for example\

@@ -131,6 +131,9 @@ final class AliasCutover implements CutoverSteps {
                 || reopens(MigrationReason.CannotCopy, context.documents().lackingEntries())) {
             return;
         }
+        if (!indices.takesOldName()) {
+            indices.hideBehindPatternAlias();
+        }
         // This write is refused if the Migration was deleted in the meantime.
         context.next(context.report().checked());
         indices.moveAliases();

@@ -9,9 +9,9 @@ import dev.shardwright.api.snapshot.MigrationSpecBuilder;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
-import dev.shardwright.base.elasticsearch.http.CallDeadline;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.base.util.CallDeadline;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.Receiver;
@@ -61,7 +61,8 @@ class WriteBlockLimitTest {
 
     /** @param alias goods, or goods-1 for a switch that clones the old index */
     private DocumentWorld copy(long seed, String alias) {
-        String definition = "{mappings: {properties: {price: {type: long}}}, aliases: {" + alias + ": {}}}";
+        String definition =
+                "{mappings: {properties: {price: {type: long}}}, drop: [settings], aliases: {" + alias + ": {}}}";
         world = DocumentWorld.withinOneCluster(
                 seed,
                 "goods-1",
@@ -264,8 +265,8 @@ class WriteBlockLimitTest {
     @ValueSource(ints = {10, 12, 13, 14})
     void slowMasterAfterALongLastRoundKeepsTheLimit(int seconds) {
         copy(1, "goods");
-        podDiesInBlock(() -> blocks.size() == 1
-                && world.clock.now() < blocks.getFirst().from() + 1000L * seconds);
+        podDiesInBlock(() ->
+                blocks.size() == 1 && world.clock.now() < blocks.getFirst().from() + 1000L * seconds);
         AtomicBoolean isSlow = new AtomicBoolean();
         world.operator.outcomes = receiver -> {
             String request = world.operator.request;

@@ -29,7 +29,7 @@ public record CopyJobSpec(
         Map<String, Object> podTemplate,
 
         @Reported
-        @Min(10)
+        @Min(15)
         @Max(Cutover.LONGEST_BLOCK)
         @JsonPropertyDescription(
                 "The longest time in seconds for which a copy blocks writes to its old index. Default: 20."

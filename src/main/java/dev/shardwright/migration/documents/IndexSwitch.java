@@ -232,9 +232,6 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
     /** Moves all aliases in one request. If the name of the old index becomes one, that request deletes the index. */
     public void moveAliases() {
         NewIndexBody body = body();
-        if (!body.takesNameOf(old())) {
-            hideBehindPatternAlias();
-        }
         Set<String> inUse =
                 cluster.ask(DataApi::aliases).stream().map(AliasInfo::alias).collect(Collectors.toSet());
         Map<String, ObjectNode> ofOld = cluster.require(api -> api.aliasOptions(old()));
@@ -262,7 +259,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
      * Lets patterns find the old index only through an alias, which moves with the others. No request hides one index
      * and shows another, so a pattern would otherwise find both, none, or the outdated one.
      */
-    private void hideBehindPatternAlias() {
+    public void hideBehindPatternAlias() {
         if (requireOld(all()).hidden()) {
             return;
         }

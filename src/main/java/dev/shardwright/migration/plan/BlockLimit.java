@@ -40,9 +40,12 @@ public record BlockLimit(Migration migration, int reserve, int attempts, String 
         return migration.getSpec().cutover().maxBlockSeconds();
     }
 
-    /** The step after a round. With several attempts, none fails while the rounds still get shorter. */
+    /**
+     * The step after a round. The block must also hold the checks before the switch, which get as much time as its end.
+     * With several attempts, none fails while the rounds still get shorter.
+     */
     public CatchUp.Step after(long round, Long before) {
-        CatchUp.Step step = CatchUp.after(round, before, seconds() - reserve);
+        CatchUp.Step step = CatchUp.after(round, before, seconds() - 2 * reserve);
         return step == CatchUp.Step.Wait && attempts > 1 && round < before ? CatchUp.Step.Repeat : step;
     }
 

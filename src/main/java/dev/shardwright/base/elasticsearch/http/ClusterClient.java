@@ -14,6 +14,7 @@ import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
+import dev.shardwright.base.util.CallDeadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

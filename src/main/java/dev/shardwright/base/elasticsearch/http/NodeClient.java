@@ -6,6 +6,7 @@ import dev.shardwright.base.elasticsearch.answer.RawError;
 import dev.shardwright.base.elasticsearch.network.RequestCredentials;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
+import dev.shardwright.base.util.CallDeadline;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -117,7 +117,7 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
                 ? Optional.empty()
                 : Optional.of("Index " + next.name() + " lacks these entries of " + old.name() + ": "
                         + ShortList.of(lacking, MOST_NAMES) + ". Declare each, or add its path to the list "
-                        + IndexEntries.DROP + " beside copyFrom.");
+                        + IndexEntries.DROP + " beside copyFrom. Either begins the copy again.");
     }
 
     /** The stored mappings of the new index, with the fields of the old one that dynamic mapping brings back. */

@@ -24,8 +24,8 @@ public record RoleRule(String old, NewIndexBody next) {
     private static final String READ = "read";
 
     /** The privileges that lose nothing when the name that they are granted for becomes an alias. */
-    private static final Set<String> SAME_FOR_ALIAS = Set.of(
-            "create_doc", "create_index", "auto_configure", "view_index_metadata", "monitor");
+    private static final Set<String> SAME_FOR_ALIAS =
+            Set.of("create_doc", "create_index", "auto_configure", "view_index_metadata", "monitor");
 
     /** The other privileges that include a privilege, besides all. */
     private static final Map<String, List<String>> INCLUDED_IN = Map.of(
@@ -58,7 +58,7 @@ public record RoleRule(String old, NewIndexBody next) {
                 : Optional.of(
                         ("These roles do not allow the same on %1$s as on %2$s: %3$s. In each, add %1$s, or a pattern"
                                         + " for it, to the names that match %2$s. To switch without that, add roles.%4$s to drop"
-                                        + " beside copyFrom.")
+                                        + " beside copyFrom, which begins the copy again.")
                                 .formatted(
                                         next.name(),
                                         old,

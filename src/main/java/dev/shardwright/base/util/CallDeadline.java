@@ -1,10 +1,10 @@
-package dev.shardwright.base.elasticsearch.http;
+package dev.shardwright.base.util;
 
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** An end for all requests of a call, whatever their {@link Limits} are. It belongs to the thread that calls. */
+/** An end for all requests of a call, whatever their own limits are. It belongs to the thread that calls. */
 public final class CallDeadline {
     /** By {@link System#nanoTime}. */
     private static final ThreadLocal<Long> END = new ThreadLocal<>();
