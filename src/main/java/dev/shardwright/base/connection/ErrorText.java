@@ -24,7 +24,8 @@ public final class ErrorText {
             Cut.of("tests-[A-Za-z0-9_-]{10,}", "tests"), // the name of a file that a verification writes
             Cut.of("\\{([^{}]+)}(?:\\{[^{}]*})+", "$1"), // only the name of a node
             Cut.of("\\b\\d+(?:\\.\\d+)?(?:[smh]/\\d+ms|ms|micros|nanos)\\b", "some time"),
-            Cut.of("\\[([\\w.-]+)/[^]]*]", "[$1]"), // a host without its address; an index without its UUID
+            // A host without its address, and an index without its UUID. A block keeps its number and its name.
+            Cut.of("\\[(?![A-Z_]+/\\d+/)([\\w.-]+)/[^]]*]", "[$1]"),
             Cut.of("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z?", "some moment"),
             Cut.of("@[0-9a-f]{5,8}\\b", ""));
 

@@ -30,6 +30,9 @@ class ErrorTextTest {
                         + " | Connect to s3.lab:9000 [s3.lab] failed: Connection refused",
                 "it took 231ms, or [1.2s/1203ms] | it took some time, or [some time]",
                 "waited for [30s] | waited for [30s]",
+                "index [a/x1Y] blocked by: [FORBIDDEN/7/index read (api)] | index [a] blocked by: [FORBIDDEN/7/index read (api)]",
+                "by: [TOO_MANY_REQUESTS/12/disk usage exceeded] | by: [TOO_MANY_REQUESTS/12/disk usage exceeded]",
+                "by: [SERVICE_UNAVAILABLE/2/no master] | by: [SERVICE_UNAVAILABLE/2/no master]",
                 "at 2026-05-01T12:00:00.123Z it was java.lang.Object@1a2b3c4d | at some moment it was java.lang.Object",
                 "logs-2026.05.01 has 12345 documents | logs-2026.05.01 has 12345 documents",
             })
