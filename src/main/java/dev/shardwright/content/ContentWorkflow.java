@@ -107,7 +107,13 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
         ContentPlan plan = ContentPlan.of(declared, spec().deletionPolicy(), owners, observed, Written.NOTHING)
                 .withEdits(declared, observed, reader::isIndexName, reader::hasAlias);
         CopyMigrations copies = new CopyMigrations(run.resource(), declared, owners, observed.indices());
-        copies.surplus().forEach(copy -> references.endCopy(run.resource(), copy));
+        List<Migration> surplus = copies.surplus();
+        if (!surplus.isEmpty()) {
+            surplus.forEach(copy -> references.endCopy(run.resource(), copy));
+            // The plan still has their obstacles, which the spec may have removed. The deletion starts the next pass.
+            run.repeatAfter(SOON);
+            return;
+        }
         copies.relimited().forEach(copy -> references.changeCopy(copy.getKey(), copy.getValue()));
         if (spec().dryRun()) {
             copies.missing(plan).forEach(copy -> references.beginCopy(run.resource(), copy));

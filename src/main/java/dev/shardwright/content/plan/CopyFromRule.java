@@ -10,6 +10,7 @@ import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.content.AliasedIndex;
 import dev.shardwright.base.elasticsearch.content.StoredIndex;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
+import dev.shardwright.base.elasticsearch.layout.IndexBodies;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Decision;
@@ -291,7 +292,8 @@ record CopyFromRule(AliasHolders holders) {
                             + aliases(id.name()).iterator().next()
                             + ". To copy again, which deletes what was written to it, remove that alias. To use it as it is, remove copyFrom");
         }
-        return release(id, body, CopyMarkers.COPY_FROM, CopyMarkers.HIDDEN, "index.refresh_interval");
+        return release(
+                id, body, CopyMarkers.COPY_FROM, CopyMarkers.HIDDEN, "index.refresh_interval", "index.gc_deletes");
     }
 
     private Step replaced(ObjectId id, JsonNode body) {
@@ -312,8 +314,11 @@ record CopyFromRule(AliasHolders holders) {
 
     /** Ends what a copy has set. The next pass applies the declared values. */
     private Step release(ObjectId id, JsonNode body, String... settings) {
-        Map<String, JsonNode> defaults =
-                Stream.of(settings).collect(Collectors.toMap(key -> key, key -> NullNode.getInstance()));
+        // A declared value that is reset here would count as one that Elasticsearch does not accept.
+        JsonNode declared = IndexBodies.flatSettings(body.path("settings"));
+        Map<String, JsonNode> defaults = Stream.of(settings)
+                .filter(key -> !declared.hasNonNull(key))
+                .collect(Collectors.toMap(key -> key, key -> NullNode.getInstance()));
         return new Decided(Decision.change(
                 entry(id, body).orElse(Entry.INTENDED),
                 new ObjectChange(id, ObjectChange.Action.Update, new ObjectChange.SetIndexSettings(defaults), false)));
