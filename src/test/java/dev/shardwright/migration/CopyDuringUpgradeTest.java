@@ -39,7 +39,6 @@ class CopyDuringUpgradeTest {
     })
     void newPodsDoANewOrderBeforeTheSwitch(Phase phase, Task done, boolean rests) {
         world.add("goods-1").aliases.put("goods", true);
-        world.source.indices.get("goods-1").settings.keySet().removeAll(Application.SETTINGS.keySet());
         startShards();
         world.kubernetes.onDelete = world.kubernetes.onDelete.andThen(object -> world.restartPod());
         world.afterOrder = this::note;

@@ -120,7 +120,9 @@ final class DocumentWorld extends SimulatedResource<Migration, MigrationStatus> 
     }
 
     FakeIndex add(String name) {
-        FakeIndex index = source.add(new FakeIndex(name, source.newId(), 1, Application.SETTINGS));
+        // Within one cluster, the new index would have to declare or drop each of these settings.
+        FakeIndex index =
+                source.add(new FakeIndex(name, source.newId(), 1, source == target ? Map.of() : Application.SETTINGS));
         List.of("1", "2", "3").forEach(id -> index.write(id, id));
         return index;
     }

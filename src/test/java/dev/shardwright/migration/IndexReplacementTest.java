@@ -46,7 +46,6 @@ class IndexReplacementTest {
                 "goods-1",
                 new NewIndex("shop", "goods-2", FakeContent.json(definition).toString()));
         old = world.add("goods-1");
-        old.settings.keySet().removeAll(Application.SETTINGS.keySet());
         old.aliases.putAll(Map.of("goods", true, "search", false));
         world.sourceLayouts.mappingsOf(old).setAll(FakeContent.json("properties: {price: {type: keyword}}"));
         startShards();

@@ -138,7 +138,7 @@ record DocumentSync(
                 .mapToObj(i -> originals.get(i).or(() -> copies.get(i)))
                 .flatMap(Optional::stream)
                 .toList());
-        Comparison comparison = new Comparison(target);
+        DocumentComparison comparison = new DocumentComparison(target);
         List<StoredDocument> gone = new ArrayList<>();
         List<StoredDocument> inTheWay = new ArrayList<>();
         List<StoredDocument> written = new ArrayList<>();
@@ -212,7 +212,7 @@ record DocumentSync(
 
     private void requireStored(List<StoredDocument> written, int mostBytes) {
         List<Optional<StoredDocument>> stored = target.get(keysOf(written), mostBytes);
-        Comparison comparison = new Comparison(target);
+        DocumentComparison comparison = new DocumentComparison(target);
         for (int i = 0; i < written.size(); i++) {
             if (!comparison.areEqual(written.get(i), stored.get(i))) {
                 throw new CopyProblem(

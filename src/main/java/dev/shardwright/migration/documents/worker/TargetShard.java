@@ -120,7 +120,7 @@ final class TargetShard {
         page.forEach(copy -> open.put(copy.key(), copy));
         List<StoredDocument> others = new ArrayList<>();
         IndexSide source = sync.source();
-        Comparison comparison = new Comparison(sync.target());
+        DocumentComparison comparison = new DocumentComparison(sync.target());
         for (boolean paysOff = true; paysOff && !open.isEmpty(); ) {
             int before = open.size();
             DocumentKey first = open.keySet().iterator().next();
@@ -151,7 +151,7 @@ final class TargetShard {
         List<DocumentKey> keys = DocumentSync.keysOf(page);
         List<Optional<StoredDocument>> originals = sync.source().get(keys, mostBytes);
         Map<Long, Doubt> found = new HashMap<>();
-        Comparison comparison = new Comparison(sync.target());
+        DocumentComparison comparison = new DocumentComparison(sync.target());
         for (int i = 0; i < page.size(); i++) {
             if (!comparison.haveSameContent(page.get(i), originals.get(i))) {
                 found.put(page.get(i).seqNo(), new Doubt(state(keys.get(i), originals.get(i)), round, false));

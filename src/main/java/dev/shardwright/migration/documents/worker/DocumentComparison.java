@@ -9,11 +9,11 @@ import java.util.Optional;
  * Compares documents that were read before. It asks for the mappings of the target only if two texts differ. Each page
  * needs a new one, because a document can add a field.
  */
-final class Comparison {
+final class DocumentComparison {
     private final IndexSide target;
     private VectorFields vectors;
 
-    Comparison(IndexSide target) {
+    DocumentComparison(IndexSide target) {
         this.target = target;
     }
 
