@@ -1,6 +1,6 @@
 /**
  * Tests on pods of ClusterContent.
  *
- * <p>Begin at {@link ClusterContentTest}.
+ * <p>Begin at {@link MappingChangeTest}.
  */
 package dev.shardwright.e2e.content;

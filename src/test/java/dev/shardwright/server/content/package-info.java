@@ -1,2 +1,2 @@
-/** ClusterContents and their copies of indices. Begin at {@link CopyOfAnIndexTest}. */
+/** ClusterContents and their copies of indices. Begin at {@link ClusterContentTest}. */
 package dev.shardwright.server.content;

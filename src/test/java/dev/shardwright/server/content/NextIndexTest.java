@@ -1,73 +1,51 @@
-package dev.shardwright.e2e.content;
+package dev.shardwright.server.content;
 
 import static dev.shardwright.content.generated.Server.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.shardwright.api.content.ClusterContent;
-import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.status.EventWriter;
 import dev.shardwright.content.generated.Server;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
-import io.fabric8.kubernetes.api.model.Event;
-import java.time.Duration;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An application writes through an alias, without retries, while the operator moves it. {@link KnownInputs} has the move
  * on each major version.
  */
-@EndToEnd
-@Tag("full")
+@ServerTest
+@WholeCluster
 @DisplayName("From one index to the next")
 class NextIndexTest {
     private static final String NAME = "shop";
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String FIRST =
             "goods-1: {mappings: {properties: {price: {type: keyword}}}, aliases: {goods: {}}}";
     private static final String SECOND = "goods-2: {mappings: {properties: {price: {type: long}}}, aliases: {%s}}";
 
-    private Resources resources;
+    private Site site;
     private RealServer server;
 
     @Test
     @DisplayName("no write fails on the way to the next index")
-    void story(TestNamespaces namespaces, Operator operator) throws Exception {
-        ClusterManifest manifest = ClusterManifest.load("single").put("/http", "tls: {disabled: true}");
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("next-index");
-        resources = new Resources(namespace);
-        // Applied before its cluster, so that the node starts with the privileges that it needs.
+    void story(Site given) throws Exception {
+        site = given;
         declare(FIRST);
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
-        String password = namespace.secret(Names.elasticUser(cluster.name()), "password");
-        try (RealServer node = RealServer.of(namespace, cluster.pods().getFirst(), password)) {
+        try (RealServer node = new RealServer(site.elastic())) {
             server = node;
             await("Applied");
             noWriteFailsOnTheWayToTheNextIndex();
-            assertThat(namespace
-                            .client()
-                            .v1()
-                            .events()
-                            .inNamespace(namespace.name())
-                            .list()
-                            .getItems())
-                    .filteredOn(event -> event.getReason().equals("Applying"))
-                    .extracting(Event::getType)
-                    .containsOnly("Normal");
+            assertThat(site.events())
+                    .filteredOn(event -> event.reason().equals("Applying"))
+                    .extracting(Site.Event::type)
+                    .containsOnly(EventWriter.Type.Normal);
         }
     }
 
@@ -99,8 +77,7 @@ class NextIndexTest {
                 declare(SECOND.formatted("goods: {}") + ", " + third);
                 await("Applied");
                 int before = written.get();
-                Waiting.until(
-                        "more writes", LIMIT, written::toString, () -> writer.isDone() || written.get() > before + 10);
+                site.until("more writes", () -> writer.isDone() || written.get() > before + 10);
             } finally {
                 isStopped.set(true);
             }
@@ -137,23 +114,14 @@ class NextIndexTest {
     }
 
     private void declare(String indices) {
-        resources.apply("ClusterContent", NAME, """
-                clusterRef: {name: single}
+        site.apply("ClusterContent", NAME, """
+                clusterRef: {name: es}
                 indexTemplates: {goods: {index_patterns: [goods-*], template: {settings: {number_of_replicas: 0}}}}
                 indices: {%s}
                 """.formatted(indices));
     }
 
     private void await(String reason) {
-        Waiting.until(
-                "the status of the spec", LIMIT, () -> resources.state(ClusterContent.class, NAME, "Ready"), () -> {
-                    ClusterContent content = resources.get(ClusterContent.class, NAME);
-                    return content.getStatus() != null
-                            && content.getMetadata()
-                                    .getGeneration()
-                                    .equals(content.getStatus().observedGeneration());
-                });
-        resources.await(
-                ClusterContent.class, NAME, "Ready", reason.equals("Applied") ? "True" : "False", reason, LIMIT);
+        Contents.await(site, NAME, reason);
     }
 }

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.content;
+package dev.shardwright.server.content;
 
 import static dev.shardwright.content.generated.Server.json;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package dev.shardwright.e2e.content;
+package dev.shardwright.server.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,44 +6,30 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentStatus;
 import dev.shardwright.api.content.ContentFinding;
-import dev.shardwright.base.kubernetes.status.Conditions;
-import dev.shardwright.e2e.harness.Cluster;
-import dev.shardwright.e2e.harness.ClusterManifest;
-import dev.shardwright.e2e.harness.Disturbs;
-import dev.shardwright.e2e.harness.Elastic;
-import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Operator;
-import dev.shardwright.e2e.harness.OwnOperator;
-import dev.shardwright.e2e.harness.Resources;
-import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.TestNamespaces;
-import dev.shardwright.e2e.harness.Waiting;
-import dev.shardwright.e2e.harness.run.ClusterInUse;
-import dev.shardwright.e2e.harness.run.Disturbance;
-import dev.shardwright.e2e.harness.versions.ElasticsearchVersions;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.time.Duration;
+import dev.shardwright.server.IndicesInUse;
+import dev.shardwright.server.ServerClient;
+import dev.shardwright.server.ServerTest;
+import dev.shardwright.server.Site;
+import dev.shardwright.server.WholeCluster;
+import dev.shardwright.times.SuiteShare;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** One story on one node of each major version. The test image has only a stand-in for the API of ILM. */
-@EndToEnd
-@OwnOperator
-@Disturbs({Disturbance.HOSTS, Disturbance.OPERATOR})
-@Tag("full")
+/** One story. The server from Maven Central has only a stand-in for the API of ILM. */
+@ServerTest
+@WholeCluster
+@Tag(SuiteShare.FULL)
+@Tag(ServerTest.EACH_MAJOR)
 @DisplayName("ClusterContent")
 class ClusterContentTest {
     private static final String NAME = "shop";
-    private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private static final String OBJECTS = """
-            clusterRef: {name: single}
+            clusterRef: {name: es}
             deletionPolicy: Delete
             lifecyclePolicies:
               shop: {policy: {phases: {hot: {actions: {set_priority: {priority: 50}}}}}}
@@ -66,30 +52,24 @@ class ClusterContentTest {
             """;
     private static final String SETTINGS = "clusterSettings: {search.max_buckets: 20000}\n";
 
-    private Resources resources;
-    private Elastic elastic;
+    private Site site;
+    private ServerClient elastic;
 
-    @ParameterizedTest(name = "on Elasticsearch {0}: applied, repaired, refused, killed, put back, deleted")
-    @ValueSource(ints = {7, 8, 9})
-    void story(int major, TestNamespaces namespaces, Operator operator) {
-        ClusterManifest manifest =
-                ClusterManifest.load("single").withVersion(ElasticsearchVersions.AVAILABLE.major(major));
-        operator.awaitReady();
-        TestNamespace namespace = namespaces.open("content-" + major);
-        resources = new Resources(namespace);
-        // Applied before its cluster, so that the nodes start with the privileges that it needs.
+    @Test
+    @DisplayName("applied, repaired, refused, killed, put back, deleted")
+    void story(Site given) {
+        site = given;
+        elastic = site.elastic();
         apply(SETTINGS + OBJECTS);
-        Cluster cluster = namespace.apply(manifest).awaitGreen();
-        elastic = cluster.elastic();
 
         everythingIsApplied();
-        eachIndexOfAClusterInUseCanBeAdopted(cluster);
+        eachIndexOfAClusterInUseCanBeAdopted();
         driftIsRepaired();
         refusalsAreNamedAndTheRestIsApplied();
-        aKilledOperatorContinues(operator);
-        backWithoutStatusItRepeatsNothing(namespace);
+        aKilledOperatorContinues();
+        backWithoutStatusItRepeatsNothing();
 
-        resources.delete(ClusterContent.class, NAME, LIMIT);
+        site.delete(ClusterContent.class, NAME);
         assertThat(elastic.get("/_component_template").findValuesAsText("name")).doesNotContain("shop-base");
         assertThat(elastic.get("/_security/role").has("shop-reader")).isFalse();
         assertThat(elastic.get("/_ilm/policy").has("shop")).isFalse();
@@ -110,10 +90,10 @@ class ClusterContentTest {
         elastic.index("shop-000001", 3);
     }
 
-    private void eachIndexOfAClusterInUseCanBeAdopted(Cluster cluster) {
-        ClusterInUse.fill(cluster);
-        resources.apply("ClusterContent", "in-use", """
-                clusterRef: {name: single}
+    private void eachIndexOfAClusterInUseCanBeAdopted() {
+        IndicesInUse.fill(site);
+        site.apply("ClusterContent", "in-use", """
+                clusterRef: {name: es}
                 existing: Adopt
                 indices:
                   %s: {settings: {refresh_interval: 7s}, mappings: {properties: {added: {type: long}}}}
@@ -123,25 +103,24 @@ class ClusterContentTest {
                   %s: {}
                   .security-7: {}
                 """.formatted(
-                        ClusterInUse.SHRUNK,
-                        ClusterInUse.HIDDEN,
-                        ClusterInUse.CLOSED,
-                        ClusterInUse.LOCKED,
-                        ClusterInUse.STREAM));
-        resources.await(ClusterContent.class, "in-use", "Ready", "False", "InvalidSpec", LIMIT);
-        ClusterContentStatus status =
-                resources.get(ClusterContent.class, "in-use").getStatus();
+                        IndicesInUse.SHRUNK,
+                        IndicesInUse.HIDDEN,
+                        IndicesInUse.CLOSED,
+                        IndicesInUse.LOCKED,
+                        IndicesInUse.STREAM));
+        site.await(ClusterContent.class, "in-use", "Ready", "False", "InvalidSpec");
+        ClusterContentStatus status = site.get(ClusterContent.class, "in-use").getStatus();
         assertThat(Stream.concat(status.problems().stream(), status.warnings().stream()))
                 .extracting(finding -> finding.reason() + " " + finding.object())
                 .containsExactly(
                         "InvalidSpec indices/.security-7",
-                        "ObjectRefused indices/" + ClusterInUse.STREAM,
-                        "LeftAlone indices/" + ClusterInUse.CLOSED,
-                        "LeftAlone indices/" + ClusterInUse.LOCKED);
-        assertThat(elastic.get("/" + ClusterInUse.SHRUNK + "," + ClusterInUse.HIDDEN + "/_settings")
+                        "ObjectRefused indices/" + IndicesInUse.STREAM,
+                        "LeftAlone indices/" + IndicesInUse.CLOSED,
+                        "LeftAlone indices/" + IndicesInUse.LOCKED);
+        assertThat(elastic.get("/" + IndicesInUse.SHRUNK + "," + IndicesInUse.HIDDEN + "/_settings")
                         .findValuesAsText("refresh_interval"))
                 .containsExactly("7s", "7s");
-        resources.delete(ClusterContent.class, "in-use", LIMIT);
+        site.delete(ClusterContent.class, "in-use");
     }
 
     private void driftIsRepaired() {
@@ -152,10 +131,8 @@ class ClusterContentTest {
         elastic.send("DELETE", "/_ingest/pipeline/shop", null);
         elastic.send("PUT", "/_security/role/shop-reader", "{\"cluster\": [\"all\"]}");
 
-        Waiting.until(
+        site.until(
                 "drift repaired",
-                LIMIT,
-                this::state,
                 () -> maxBuckets().equals("20000")
                         && indexSetting("refresh_interval").equals("5s")
                         && elastic.get("/_ingest/pipeline/shop").has("shop")
@@ -177,30 +154,24 @@ class ClusterContentTest {
         assertThat(indexSetting("refresh_interval")).isEqualTo("7s");
     }
 
-    private void aKilledOperatorContinues(Operator operator) {
+    private void aKilledOperatorContinues() {
         String many = IntStream.range(0, 100)
                 .mapToObj(i -> "  many-%d: {index_patterns: [many-%d-*]}\n".formatted(i, i))
                 .collect(Collectors.joining());
-        operator.exclusively(() -> {
-            apply(SETTINGS + OBJECTS + many);
-            Waiting.until("the first template", LIMIT, this::state, () -> templates() > 0);
-            operator.killAndAwaitNext();
-        });
+        apply(SETTINGS + OBJECTS + many);
+        site.killOperatorAfter(60);
+        site.until("the kill", () -> site.kills() == 1);
+        assertThat(templates()).isBetween(1L, 99L);
         assertThat(await("Applied").applied()).isEqualTo(109);
         assertThat(templates()).isEqualTo(100);
     }
 
     /** It comes back from a commit that no longer has the setting and the many templates. */
-    private void backWithoutStatusItRepeatsNothing(TestNamespace namespace) {
+    private void backWithoutStatusItRepeatsNothing() {
         JsonNode policy = elastic.get("/_ilm/policy/shop").at("/shop/version");
-        var stored = namespace
-                .client()
-                .resources(ClusterContent.class)
-                .inNamespace(namespace.name())
-                .withName(NAME);
         // With dryRun, the deletion removes nothing.
-        stored.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"dryRun\": true}}");
-        resources.delete(ClusterContent.class, NAME, LIMIT);
+        site.patch(ClusterContent.class, NAME, "dryRun: true");
+        site.delete(ClusterContent.class, NAME);
         apply(OBJECTS);
 
         ClusterContentStatus status = await("Applied");
@@ -221,24 +192,11 @@ class ClusterContentTest {
     }
 
     private void apply(String spec) {
-        resources.apply("ClusterContent", NAME, spec);
+        site.apply("ClusterContent", NAME, spec);
     }
 
-    /** Waits until the status of the current spec has this reason. */
     private ClusterContentStatus await(String reason) {
-        Waiting.until("ClusterContent " + reason, LIMIT, this::state, () -> {
-            ClusterContent content = resources.get(ClusterContent.class, NAME);
-            return Conditions.find(content, "Ready")
-                    .filter(ready -> ready.getReason().equals(reason))
-                    .filter(ready -> content.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
-                    .isPresent();
-        });
-        resources.checkClaims(ClusterContent.class, NAME);
-        return resources.get(ClusterContent.class, NAME).getStatus();
-    }
-
-    private String state() {
-        return resources.state(ClusterContent.class, NAME, "Ready");
+        return Contents.await(site, NAME, reason);
     }
 
     private String maxBuckets() {
