@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
@@ -95,6 +96,11 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     public final List<String> askedForRollovers = new ArrayList<>();
 
     public static final String UUID = "cluster-uuid";
+
+    private static final Map<String, String> BLOCKS = Map.of(
+            "index.blocks.read_only", "FORBIDDEN/5/index read-only (api)",
+            "index.blocks.read", "FORBIDDEN/7/index read (api)",
+            "index.blocks.metadata", "FORBIDDEN/9/index metadata (api)");
 
     public final VirtualClock clock;
     public final Map<String, FakeIndex> indices = new TreeMap<>();
@@ -192,6 +198,22 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     private static <T> Reply<Outcome<T>> noRepository(String name) {
         return refused(404, "repository_missing_exception", "[" + name + "] missing");
+    }
+
+    private boolean isReadOnly(String repository) {
+        return repositories.containsKey(repository)
+                && repositories.get(repository).settings().containsKey("readonly");
+    }
+
+    private <T> Reply<Outcome<T>> readOnly(String repository) {
+        String reason = "[" + repository + "] repository is readonly";
+        return isAtLeast(9, 5)
+                ? refused(400, "illegal_argument_exception", reason)
+                : refused(500, "repository_exception", reason);
+    }
+
+    private boolean isAtLeast(int major, int minor) {
+        return ElasticVersion.parse(version).orElseThrow().compareTo(new ElasticVersion(major, minor, 0)) >= 0;
     }
 
     @Override
@@ -312,11 +334,14 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         if (!repositories.containsKey(repository)) {
             return noRepository(repository);
         }
-        if (repositories.get(repository).settings().containsKey("readonly")) {
-            return refused(500, "repository_exception", "cannot create snapshot in a readonly repository");
+        if (isReadOnly(repository)) {
+            return readOnly(repository);
         }
         if (snapshots.containsKey(name)) {
-            return refused(400, "invalid_snapshot_name_exception", "snapshot with the same name already exists");
+            return refused(
+                    400,
+                    isAtLeast(8, 0) ? "snapshot_name_already_in_use_exception" : "invalid_snapshot_name_exception",
+                    "snapshot with the same name already exists");
         }
         if (wanted.indices().stream().anyMatch(i -> indices.containsKey(i) && indices.get(i).system)) {
             return refused(400, "illegal_argument_exception", "the [indices] parameter includes system indices");
@@ -459,6 +484,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
+        if (isReadOnly(repository) && snapshots.containsKey(name)) {
+            return readOnly(repository);
+        }
         change("deletes snapshot " + name);
         snapshots.remove(name);
         return accepted(new Done());
@@ -493,6 +521,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
                 .filter(index -> isOf(restore.featureStates(), false, index))
                 .forEach(index -> wanted.add(index.name));
         for (String index : wanted) {
+            if (!stored.containsKey(index)) {
+                return noIndex(index);
+            }
             boolean isSystem = stored.get(index).system;
             boolean isMember = named.stream().anyMatch(stream -> stream.all().contains(index));
             String target = isSystem ? index : renamed(index, isMember, restore);
@@ -795,8 +826,15 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         return accepted(new Done());
     }
 
-    /** Computes a response from an index, or returns an error if the index cannot be read. */
+    /** Computes a response from the documents of an index, or returns an error if they cannot be read. */
     private <T> Reply<Outcome<T>> read(String name, Function<FakeIndex, T> answer) {
+        return Outcome.then(
+                ofShards(name),
+                index -> Outcome.map(unblocked(List.of(name), "index.blocks.read"), done -> answer.apply(index)));
+    }
+
+    /** The index, if its shards answer requests. */
+    private Reply<Outcome<FakeIndex>> ofShards(String name) {
         FakeIndex index = indices.get(name);
         if (index == null) {
             return noIndex(name);
@@ -805,12 +843,17 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         if (problem.isPresent()) {
             return Reply.failure(problem.get(), "no answer for it");
         }
-        if (!index.open) {
-            return refused(400, "index_closed_exception", "closed");
-        }
-        return index.settings.containsKey("index.blocks.read")
-                ? refused(403, "cluster_block_exception", "index [" + name + "] blocked by: [FORBIDDEN/7/index read]")
-                : accepted(answer.apply(index));
+        return index.open ? accepted(index) : closed();
+    }
+
+    private static <T> Reply<Outcome<T>> closed() {
+        return refused(400, "index_closed_exception", "closed");
+    }
+
+    private Reply<Outcome<Done>> allOpen(List<String> names) {
+        return names.stream().map(indices::get).anyMatch(index -> index != null && !index.open)
+                ? closed()
+                : accepted(new Done());
     }
 
     /** Computes a response for several indices. All of them must exist. */
@@ -828,7 +871,7 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     public Reply<Outcome<Done>> refresh(List<String> names) {
         Reply<Outcome<Done>> reply = accepted(new Done());
         for (String name : names) {
-            reply = Outcome.then(reply, done -> read(name, index -> done));
+            reply = Outcome.then(reply, done -> Outcome.map(ofShards(name), index -> done));
         }
         return reply;
     }
@@ -844,13 +887,15 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     public Reply<Outcome<Map<String, IndexOperations>>> operations(List<String> names) {
         Map<String, IndexOperations> all = new TreeMap<>();
         for (String name : names) {
-            Reply<Outcome<IndexOperations>> counted = read(name, FakeIndex::counted);
+            Reply<Outcome<IndexOperations>> counted = Outcome.then(
+                    ofShards(name),
+                    index -> Outcome.map(unblocked(List.of(name), "index.blocks.metadata"), done -> index.counted()));
             if (counted instanceof Reply.Answer<Outcome<IndexOperations>>(Outcome.Accepted<IndexOperations>(var of))) {
                 if (of.primaries() > 0) {
                     all.put(name, of);
                 }
             } else {
-                return read(name, index -> all);
+                return Outcome.map(counted, none -> all);
             }
         }
         return accepted(all);
@@ -885,8 +930,16 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
                         index -> index.documents.values().stream().limit(size).toList());
     }
 
+    /** The server refuses each document by itself, within a successful answer. */
     @Override
     public Reply<Outcome<Documents>> documents(String name, List<DocumentKey> keys) {
+        return find(name, keys)
+                .then(found -> found instanceof Outcome.Refused<Documents>
+                        ? Reply.failure(FailureKind.MALFORMED, "a document could not be read")
+                        : Reply.answer(found));
+    }
+
+    private Reply<Outcome<Documents>> find(String name, List<DocumentKey> keys) {
         return read(
                 name,
                 index -> new Documents(
@@ -911,6 +964,14 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Done>> putSettings(String name, Map<String, Optional<String>> settings) {
+        boolean changesBlock = settings.keySet().equals(Set.of("index.blocks.metadata"))
+                || settings.containsKey("index.blocks.read_only")
+                || settings.containsKey("index.blocks.read_only_allow_delete");
+        return Outcome.then(
+                changesBlock ? accepted(new Done()) : hasWritableMetadata(name), done -> set(name, settings));
+    }
+
+    private Reply<Outcome<Done>> set(String name, Map<String, Optional<String>> settings) {
         return change("sets", name, index -> {
             settings.forEach((key, value) ->
                     value.ifPresentOrElse(v -> index.settings.put(key, v), () -> index.settings.remove(key)));
@@ -946,17 +1007,15 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         if (indices.containsKey(name) && indices.get(name).isBeingRestored()) {
             return refused(400, "illegal_argument_exception", "Cannot close indices that are being restored");
         }
-        return Outcome.then(
-                hasWritableMetadata(name),
-                done -> change("closes", name, index -> {
-                    index.close();
-                    return done;
-                }));
+        return changeMetadata("closes", name, index -> {
+            index.close();
+            return new Done();
+        });
     }
 
     @Override
     public Reply<Outcome<Done>> open(String name) {
-        return change("opens", name, index -> {
+        return changeMetadata("opens", name, index -> {
             index.open = true;
             return new Done();
         });
@@ -965,7 +1024,7 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     /** Writes in progress end first, unless the index was blocked before. */
     @Override
     public Reply<Outcome<WriteBlock>> blockWrites(String name) {
-        return change("blocks", name, index -> {
+        return changeMetadata("blocks", name, index -> {
             if (index.isBlocked()) {
                 return WriteBlock.THERE_BEFORE;
             }
@@ -988,7 +1047,7 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Done>> allowWrites(String name) {
-        return change("unblocks", name, index -> {
+        return changeMetadata("unblocks", name, index -> {
             index.block(false);
             return new Done();
         });
@@ -1002,7 +1061,11 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         });
     }
 
-    private Reply<Outcome<Done>> hasWritableMetadata(String name) {
+    private <T> Reply<Outcome<T>> changeMetadata(String how, String name, Function<FakeIndex, T> change) {
+        return Outcome.then(hasWritableMetadata(name), done -> change(how, name, change));
+    }
+
+    final Reply<Outcome<Done>> hasWritableMetadata(String name) {
         return Outcome.then(
                 unblocked(List.of(name), "index.blocks.metadata"),
                 done -> unblocked(List.of(name), "index.blocks.read_only"));
@@ -1044,20 +1107,22 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     @Override
     public Reply<Outcome<List<IndexSegments>>> segments(List<String> names) {
         return Outcome.then(
-                unblocked(names, "index.blocks.metadata"),
+                Outcome.then(allOpen(names), done -> unblocked(names, "index.blocks.metadata")),
                 done -> all(
                         names,
                         index -> Stream.of(new IndexSegments(index.name, index.shards.size(), index.segments, 1000))));
     }
 
     /** One index with this block is enough for the server to refuse a request for all of them. */
-    private Reply<Outcome<Done>> unblocked(List<String> names, String block) {
+    final Reply<Outcome<Done>> unblocked(List<String> names, String block) {
         return names.stream()
-                .filter(name ->
-                        indices.containsKey(name) && indices.get(name).settings.containsKey(block))
+                .filter(name -> indices.containsKey(name)
+                        && "true".equals(indices.get(name).settings.get(block)))
                 .findFirst()
-                .<Reply<Outcome<Done>>>map(
-                        name -> refused(403, "cluster_block_exception", "index [" + name + "] blocked by: " + block))
+                .<Reply<Outcome<Done>>>map(name -> refused(
+                        403,
+                        "cluster_block_exception",
+                        "index [" + name + "] blocked by: [" + BLOCKS.get(block) + "];"))
                 .orElseGet(() -> accepted(new Done()));
     }
 
@@ -1080,7 +1145,7 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
             return Reply.failure(FailureKind.SERVER_ERROR, "status 503 (search_phase_execution_exception)");
         }
         return Outcome.then(
-                unblocked(names, "index.blocks.read"),
+                Outcome.then(allOpen(names), done -> unblocked(names, "index.blocks.read")),
                 done -> all(names, index -> index.newest.map(date -> new NewestDate(index.name, date)).stream()));
     }
 

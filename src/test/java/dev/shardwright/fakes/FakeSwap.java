@@ -65,7 +65,7 @@ public interface FakeSwap extends SwapApi {
                 .aliases
                 .forEach((alias, isWriteIndex) ->
                         options.put(alias, JsonNodeFactory.instance.objectNode().put("is_write_index", isWriteIndex)));
-        return accepted(options);
+        return Outcome.map(cluster().unblocked(List.of(index), "index.blocks.metadata"), done -> options);
     }
 
     /** Like MetadataIndexAliasesService: it deletes whatever has the name now, and a write block does not prevent that. */
@@ -76,8 +76,19 @@ public interface FakeSwap extends SwapApi {
             if (!cluster().indices.containsKey(index)) {
                 return missing(index);
             }
+            Reply<Outcome<Done>> allowed = cluster().hasWritableMetadata(index);
+            if (!allowed.equals(accepted(new Done()))) {
+                return allowed;
+            }
         }
         for (NewAlias alias : added) {
+            boolean hasWriteIndex = cluster().indices.values().stream()
+                    .filter(other -> !other.name.equals(alias.index()) && !deleted.contains(other.name))
+                    .anyMatch(other -> other.aliases.getOrDefault(alias.alias(), false));
+            if (hasWriteIndex && alias.options().path("is_write_index").asBoolean()) {
+                return refused(
+                        500, "illegal_state_exception", "alias [" + alias.alias() + "] has more than one write index");
+            }
             if (cluster().indices.containsKey(alias.alias()) && !deleted.contains(alias.alias())) {
                 return refused(400, "invalid_alias_name_exception", "an index exists with the same name as the alias");
             }
@@ -101,9 +112,12 @@ public interface FakeSwap extends SwapApi {
         if (!cluster().indices.containsKey(from)) {
             return missing(from);
         }
+        Map<String, Boolean> aliases = cluster().indices.get(from).aliases;
+        Map<String, Boolean> before = Map.copyOf(aliases);
+        removed.forEach(aliases::remove);
         Reply<Outcome<Done>> reply = swap(List.of(), added);
-        if (reply.equals(accepted(new Done()))) {
-            removed.forEach(cluster().indices.get(from).aliases::remove);
+        if (!reply.equals(accepted(new Done()))) {
+            aliases.putAll(before);
         }
         return reply;
     }

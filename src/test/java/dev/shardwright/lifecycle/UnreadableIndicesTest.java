@@ -58,7 +58,7 @@ class UnreadableIndicesTest {
         assertThat(world.cluster.indices).containsOnlyKeys("app-2024.02.01-blocked", "app-2024.02.01-red");
         assertThat(world.kept("app-2024.02.01-blocked"))
                 .startsWith("DateUnknown: its newest date cannot be read: ")
-                .contains("index.blocks.read");
+                .contains("index read (api)");
         assertThat(world.kept("app-2024.02.01-red")).contains("search_phase_execution_exception");
     }
 

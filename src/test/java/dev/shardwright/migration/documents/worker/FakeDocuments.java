@@ -347,6 +347,12 @@ final class FakeDocuments implements DocumentsApi {
                                 .of(inShardOf)
                                 .searchable()
                                 .filter(one -> wanted.contains(one.key().id()))
+                                .map(one -> new StoredDocument(
+                                        one.key(),
+                                        StoredDocument.UNKNOWN,
+                                        StoredDocument.UNKNOWN,
+                                        one.version(),
+                                        one.source()))
                                 .toList(),
                         mostBytes));
     }
