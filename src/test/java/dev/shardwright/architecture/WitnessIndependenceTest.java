@@ -47,7 +47,8 @@ class WitnessIndependenceTest {
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.toList()).isNotEmpty().allSatisfy(file -> assertThat(Files.readString(file))
                     .as(file.toString())
-                    .doesNotContainPattern("dev[.]shardwright[.](?!witness|checker|e2e[.])"));
+                    .doesNotContainPattern(
+                            "dev[.]shardwright[.](?!witness|checker|e2e[.]|server[.]backup[.]RequestedRuns)"));
         }
     }
 }

@@ -61,8 +61,7 @@ class WriteBlockLimitTest {
 
     /** @param alias goods, or goods-1 for a switch that clones the old index */
     private DocumentWorld copy(long seed, String alias) {
-        String definition =
-                "{mappings: {properties: {price: {type: long}}}, aliases: {" + alias + ": {}}}";
+        String definition = "{mappings: {properties: {price: {type: long}}}, aliases: {" + alias + ": {}}}";
         world = DocumentWorld.withinOneCluster(
                 seed,
                 "goods-1",

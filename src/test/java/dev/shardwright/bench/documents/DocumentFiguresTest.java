@@ -38,12 +38,12 @@ class DocumentFiguresTest {
         assertThat(line(sameSettings(30, cpu), "cpu-ratio").met()).isEqualTo(met);
     }
 
-    @ParameterizedTest
-    @CsvSource({"50, true", "51, false"})
-    void onlyTheGreenIndexCountsAgainstElasticdump(double green, boolean met) {
-        assertThat(line(DocumentFigures.withReplica(20, green, 100, List.of()), "to-elasticdump")
-                        .met())
-                .isEqualTo(met);
+    @Test
+    void onlyTheGreenIndexIsComparedWithElasticdump() {
+        Line ratio = line(DocumentFigures.withReplica(20, 50, 100, List.of()), "to-elasticdump");
+
+        assertThat(ratio.figure()).isEqualByComparingTo("0.5");
+        assertThat(ratio.met()).isNull();
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ class OldDefinitionTest {
         String goods = site.name("goods");
         put(site, "/_ingest/pipeline/" + goods, "processors: []");
         put(site, "/" + goods + "-1", """
-                settings: {default_pipeline: %1$s, max_terms_count: 9, analysis: {analyzer: {default: {type: keyword}}}}
+                settings: {default_pipeline: %1$s, max_terms_count: 9, analysis: {analyzer: {default: {type: standard, stopwords: [the]}}}}
                 mappings:
                   dynamic: strict
                   dynamic_templates: [{ids: {match: '*_id', mapping: {type: keyword}}}]
