@@ -85,11 +85,11 @@ public record Succession(
         return Message.of("this storage location has " + earlier.describe()
                         + ". Two writers damage each other's snapshots, so the repository is registered read-only")
                 .followedBy(lack.orElse(Message.NONE))
-                .withAdvice("If that cluster still runs, set readOnly: true, or use another path")
+                .withAdvice("If that cluster still takes backups, set readOnly: true, or use another path")
                 .withRemedy(Remedies.succession(
                         repository,
-                        "If the other cluster will never run again, " + (lack.isEmpty() ? "" : "and its data is back, ")
-                                + "confirm the succession",
+                        "If the other cluster has handed over or will never run again, "
+                                + (lack.isEmpty() ? "" : "and its data is back, ") + "confirm the succession",
                         earlier.writer()));
     }
 
