@@ -47,7 +47,7 @@ class LifecycleDisturbanceTest {
     void nothingIsDoneTwiceAndNothingIsSkipped(RequestOutcome outcome) {
         int last = Integer.MAX_VALUE;
         for (int requestNumber = 1; requestNumber <= last; requestNumber++) {
-            if (!SuiteShare.has(requestNumber + 3 * outcome.ordinal(), 13)) {
+            if (!SuiteShare.has(requestNumber + 3 * SuiteShare.number(outcome), 13)) {
                 continue;
             }
             LifecycleWorld world = world();
@@ -108,7 +108,7 @@ class LifecycleDisturbanceTest {
     static Stream<Arguments> failedRequests() {
         return REQUIRED_REQUESTS.stream().flatMap(request -> Stream.of(FailureKind.values())
                 .filter(problem -> SuiteShare.has(
-                        REQUIRED_REQUESTS.indexOf(request) + problem.ordinal(), FailureKind.values().length))
+                        REQUIRED_REQUESTS.indexOf(request) + SuiteShare.number(problem), FailureKind.values().length))
                 .map(problem -> Arguments.of(request, problem)));
     }
 

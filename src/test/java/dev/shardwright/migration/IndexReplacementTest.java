@@ -363,8 +363,7 @@ class IndexReplacementTest {
     void entryThatTheOldIndexGetsDuringTheCopyStopsTheSwitch(boolean duringBlock, String fields, String entry) {
         declare(1, DEFINITION).afterOrder = order -> {
             if (old.isBlocked() == duringBlock) {
-                world.sourceLayouts.mappingsOf(old).withObject("/properties").setAll((ObjectNode)
-                        FakeContent.json(fields));
+                world.sourceLayouts.mappingsOf(old).withObject("/properties").setAll(FakeContent.json(fields));
                 old.settings.put(fields.equals("{}") ? "index.final_pipeline" : "index.number_of_replicas", "0");
             }
         };

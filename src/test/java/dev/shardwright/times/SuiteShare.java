@@ -48,4 +48,9 @@ public final class SuiteShare {
                 .mapToObj(cases::get)
                 .toList();
     }
+
+    /** A number for a constant, so that each constant of an enum gets another share. */
+    public static int number(Enum<?> constant) {
+        return List.of(constant.getDeclaringClass().getEnumConstants()).indexOf(constant);
+    }
 }

@@ -63,7 +63,7 @@ class ReplaceDisturbanceTest {
     @ParameterizedTest
     @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
     void theIndicesAreReplacedOnce(RequestOutcome outcome) {
-        for (int request : requests(outcome.ordinal())) {
+        for (int request : requests(SuiteShare.number(outcome))) {
             ReplaceWorld world = disturbedAt(request, outcome);
             String story = "request " + request;
             boolean hasEndedAtOnce = world.restoreUnchecked();
@@ -95,7 +95,7 @@ class ReplaceDisturbanceTest {
     @ParameterizedTest
     @EnumSource(PutBack.class)
     void aRestoreWithoutItsStatusReplacesAllOrNothing(PutBack how) {
-        afterEachKill(RequestOutcome.values().length + how.ordinal(), (world, story) -> {
+        afterEachKill(RequestOutcome.values().length + SuiteShare.number(how), (world, story) -> {
             boolean hasMarkOfSuccess = RestoreMark.showsSuccess(world.resource, world.cluster.marks);
             world.putBack(how);
             assertThat(world.restoreUnchecked()).as(story).isTrue();

@@ -54,7 +54,7 @@ class RestoreDisturbanceTest {
         int requests = requests();
         assertThat(requests).isGreaterThan(40);
         for (int i = 0; i < requests; i++) {
-            if (!SuiteShare.has(i + outcome.ordinal(), 4)) {
+            if (!SuiteShare.has(i + SuiteShare.number(outcome), 4)) {
                 continue;
             }
             Disturbed world = new Disturbed(i, outcome);

@@ -36,6 +36,7 @@ record SplitSource(SourceBytes rest, Map<String, Vector> vectors) {
     /** The same for bfloat16, which is rounded to 8 binary digits, and for a sparse weight, which is cut to 9. */
     private static final double OF_SHORT_FLOAT = 0x1p-8 + OF_FLOAT;
 
+    @SuppressWarnings("ArrayRecordComponent") // A list would box each number, and only isNear compares them.
     private record Vector(float[] values, double rounding) {
         boolean isNear(Vector other) {
             if (other == null || other.values.length != values.length) {

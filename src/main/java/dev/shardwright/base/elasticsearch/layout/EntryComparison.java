@@ -28,8 +28,6 @@ final class EntryComparison {
     /** The types besides objects for which Elasticsearch refuses multi-fields and copy_to. */
     private static final Set<String> FILL_NO_FIELD = Set.of("flattened", "alias", "join", "semantic_text");
 
-    private static final Runnable HAS_NO_PLACE = () -> {};
-
     /**
      * @param isOfNewField whether the new index lacks the whole field
      * @param addition puts it into {@link #declared}
@@ -195,8 +193,8 @@ final class EntryComparison {
                     && !has(now, shown, key, part.getValue())
                     && !(now != null && rulesOut(now, key, was))) {
                 Runnable addition = () -> own.get().set(key, part.getValue());
-                lacking.add(new Entry(
-                        path + "." + key, isNew, fillsFields || key.equals("dynamic") ? addition : HAS_NO_PLACE));
+                lacking.add(
+                        new Entry(path + "." + key, isNew, fillsFields || key.equals("dynamic") ? addition : () -> {}));
             }
         }
     }

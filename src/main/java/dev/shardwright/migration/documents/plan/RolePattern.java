@@ -36,7 +36,7 @@ final class RolePattern {
                 return Optional.of(new RolePattern(pattern.substring(1, pattern.length() - 1), name).matchesWhole());
             }
             return Optional.of(
-                    pattern.contains("*") || pattern.contains("?")
+                    (pattern.contains("*") || pattern.contains("?"))
                             ? new RolePattern(ofWildcards(pattern), name).matchesWhole()
                             : pattern.equals(name));
         } catch (IllegalArgumentException e) {

@@ -18,7 +18,7 @@ class IndexEntriesTest {
     private static final String DYNAMIC_TEXT = "{type: text, fields: {keyword: {type: keyword, ignore_above: 256}}}";
 
     private static ObjectNode json(String yaml) {
-        return (ObjectNode) FakeContent.json(yaml.replace("TEXT", DYNAMIC_TEXT));
+        return FakeContent.json(yaml.replace("TEXT", DYNAMIC_TEXT));
     }
 
     private static IndexEntries entries(String settings, String mappings, String... dropped) {
