@@ -9,8 +9,6 @@ import dev.shardwright.e2e.harness.Console;
 import dev.shardwright.e2e.harness.TestNamespace;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /** Watches the only recovery of a namespace, and prints each step with its time. Create it right before the apply. */
 public final class RecoveryTimeline implements AutoCloseable {
@@ -38,15 +35,15 @@ public final class RecoveryTimeline implements AutoCloseable {
 
     private final Map<Phase, Instant> ends = new ConcurrentHashMap<>();
     private final Map<String, String> printed = new ConcurrentHashMap<>();
-    private final List<SharedIndexInformer<?>> watches;
+    private final Watches watches;
     private final CompletableFuture<Instant> chosen = new CompletableFuture<>();
     private final Instant began;
 
     public RecoveryTimeline(TestNamespace namespace) {
-        watches = List.of(
-                watch(namespace, ElasticCluster.class, this::seeCluster),
-                watch(namespace, SnapshotRepository.class, this::seeRepository),
-                watch(namespace, Restore.class, this::seeRestore));
+        watches = new Watches(namespace);
+        watches.add(ElasticCluster.class, this::seeCluster);
+        watches.add(SnapshotRepository.class, this::seeRepository);
+        watches.add(Restore.class, this::seeRestore);
         began = Instant.now();
     }
 
@@ -101,26 +98,8 @@ public final class RecoveryTimeline implements AutoCloseable {
         }
     }
 
-    private static <R extends HasMetadata> SharedIndexInformer<R> watch(
-            TestNamespace namespace, Class<R> kind, Consumer<R> see) {
-        return namespace.client().resources(kind).inNamespace(namespace.name()).inform(new ResourceEventHandler<>() {
-            @Override
-            public void onAdd(R resource) {
-                see.accept(resource);
-            }
-
-            @Override
-            public void onUpdate(R before, R resource) {
-                see.accept(resource);
-            }
-
-            @Override
-            public void onDelete(R resource, boolean isStateUnknown) {}
-        });
-    }
-
     @Override
     public void close() {
-        watches.forEach(SharedIndexInformer::close);
+        watches.close();
     }
 }

@@ -114,7 +114,7 @@ final class ContentWorkflow implements Workflow<ClusterContentStatus> {
             run.repeatAfter(SOON);
             return;
         }
-        copies.relimited().forEach(copy -> references.changeCopy(copy.getKey(), copy.getValue()));
+        copies.withChangedLimit().forEach(copy -> references.changeCopy(copy.getKey(), copy.getValue()));
         if (spec().dryRun()) {
             copies.missing(plan).forEach(copy -> references.beginCopy(run.resource(), copy));
             run.write(report().dryRun(declared, access.warn(plan)));

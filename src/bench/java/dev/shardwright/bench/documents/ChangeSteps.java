@@ -8,40 +8,34 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.bench.FastWaiting;
 import dev.shardwright.bench.Figure;
+import dev.shardwright.bench.Watches;
 import dev.shardwright.e2e.harness.TestNamespace;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Records when each step of a changed mapping is first seen. It uses only what earlier releases show too. */
 final class ChangeSteps implements AutoCloseable {
-    private final TestNamespace namespace;
-    private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
+    private final Watches watches;
     private final Map<String, Instant> seen = new ConcurrentHashMap<>();
 
     ChangeSteps(TestNamespace namespace) {
-        this.namespace = namespace;
-        watch(Migration.class, this::ofMigration);
-        watch(ElasticUser.class, user -> {
+        watches = new Watches(namespace);
+        watches.add(Migration.class, this::ofMigration);
+        watches.add(ElasticUser.class, user -> {
             note("logins declared", true);
             note(
                     "first Secret of a login",
                     user.getStatus() != null && user.getStatus().secretName() != null);
             note("first login ready", Conditions.isTrue(user, "Ready"));
         });
-        watch(Job.class, job -> note("Job created", true));
-        watch(
+        watches.add(Job.class, job -> note("Job created", true));
+        watches.add(
                 Pod.class,
                 pod -> note(
                         "pod runs",
@@ -73,26 +67,8 @@ final class ChangeSteps implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    private <T extends HasMetadata> void watch(Class<T> kind, Consumer<T> observe) {
-        informers.add(
-                namespace.client().resources(kind).inNamespace(namespace.name()).inform(new ResourceEventHandler<>() {
-                    @Override
-                    public void onAdd(T object) {
-                        observe.accept(object);
-                    }
-
-                    @Override
-                    public void onUpdate(T before, T object) {
-                        observe.accept(object);
-                    }
-
-                    @Override
-                    public void onDelete(T object, boolean isStateUnknown) {}
-                }));
-    }
-
     @Override
     public void close() {
-        informers.forEach(SharedIndexInformer::close);
+        watches.close();
     }
 }

@@ -292,14 +292,13 @@ record CopyFromRule(AliasHolders holders) {
                             + aliases(id.name()).iterator().next()
                             + ". To copy again, which deletes what was written to it, remove that alias. To use it as it is, remove copyFrom");
         }
-        return release(
-                id, body, CopyMarkers.COPY_FROM, CopyMarkers.HIDDEN, "index.refresh_interval", "index.gc_deletes");
+        return release(id, body, CopyMarkers.WHILE_FILLED);
     }
 
     private Step replaced(ObjectId id, JsonNode body) {
         if (!isReplaced(id.name())) {
             // A person has moved an alias back, or a snapshot has the index from the moment of its block.
-            return release(id, body, CopyMarkers.COPY_TO, CopyMarkers.HIDDEN, OriginalIndex.WRITE_BLOCK);
+            return release(id, body, List.of(CopyMarkers.COPY_TO, CopyMarkers.HIDDEN, OriginalIndex.WRITE_BLOCK));
         }
         Optional<String> holder = exclusiveAliases(body).stream()
                 .filter(alias -> !holders.isShared(id.name(), alias))
@@ -313,10 +312,10 @@ record CopyFromRule(AliasHolders holders) {
     }
 
     /** Ends what a copy has set. The next pass applies the declared values. */
-    private Step release(ObjectId id, JsonNode body, String... settings) {
+    private Step release(ObjectId id, JsonNode body, List<String> settings) {
         // A declared value that is reset here would count as one that Elasticsearch does not accept.
         JsonNode declared = IndexBodies.flatSettings(body.path("settings"));
-        Map<String, JsonNode> defaults = Stream.of(settings)
+        Map<String, JsonNode> defaults = settings.stream()
                 .filter(key -> !declared.hasNonNull(key))
                 .collect(Collectors.toMap(key -> key, key -> NullNode.getInstance()));
         return new Decided(Decision.change(

@@ -95,7 +95,7 @@ public record CopyMigrations(ClusterContent content, Declared declared, OwnerRul
     }
 
     /** The Migrations that go on with another limit for their write block, each with its new cutover. */
-    public List<Map.Entry<Migration, Cutover>> relimited() {
+    public List<Map.Entry<Migration, Cutover>> withChangedLimit() {
         return wanted().stream()
                 .filter(wanted -> !wanted.getSpec().onlyChecks())
                 .flatMap(wanted -> indices.copies().stream()

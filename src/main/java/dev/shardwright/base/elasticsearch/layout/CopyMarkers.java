@@ -24,6 +24,10 @@ public final class CopyMarkers {
 
     public static final String HIDDEN = "index.hidden";
 
+    /** The settings that a copy has only while it is filled. */
+    public static final List<String> WHILE_FILLED =
+            List.of(COPY_FROM, HIDDEN, "index.refresh_interval", "index.gc_deletes");
+
     private static final String SWITCHED = ".shardwright.switched.";
 
     private static final String FOR_PATTERNS = ".shardwright-switch.";

@@ -24,10 +24,6 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
     private static final String SOURCE_MODE = "index.mapping.source.mode";
     private static final int PAGE = 10_000;
 
-    /** The settings that the new index has from the operator until the switch. */
-    private static final List<String> TEMPORARY =
-            List.of(CopyMarkers.HIDDEN, "index.refresh_interval", "index.gc_deletes");
-
     /** Why the documents of an index cannot be read, or its aliases cannot be moved. */
     static List<String> refusals(IndexDefinition old) {
         List<String> reasons = new ArrayList<>();
@@ -110,7 +106,7 @@ public record NewIndexRule(IndexDefinition old, NewIndexBody next) {
         ObjectNode declared = next.settings().objectNode();
         declared.setAll(Map.of("settings", next.settings(), "mappings", next.mappings()));
         ObjectNode filled = declared.objectNode();
-        filled.set("settings", IndexBodies.flatSettings(stored.path("settings")).without(TEMPORARY));
+        filled.set("settings", IndexBodies.flatSettings(stored.path("settings")).without(CopyMarkers.WHILE_FILLED));
         filled.set("mappings", withDynamicFields(stored.path("mappings")));
         List<String> lacking = IndexEntries.of(old, next.dropped()).lackingIn(declared, filled);
         return lacking.isEmpty()
