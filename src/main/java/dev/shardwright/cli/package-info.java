@@ -9,8 +9,9 @@
  *   <li>{@code cli.status}, {@code cli.why}, {@code cli.logs}, {@code cli.report}, {@code cli.console}: show the state
  *   <li>{@code cli.connection}: reaches Elasticsearch and Kibana
  *   <li>{@code cli.backup}, {@code cli.restore}, {@code cli.change}: write resources, and wait for the operator
- *   <li>{@code cli.sizing}: the options and the output of plan
+ *   <li>{@code cli.sizing}: the command plan
  *   <li>{@code cli.manifests}: reads the files of convert, preview and takeover
+ *   <li>{@code cli.validation}: applies the operator's rules to a manifest
  *   <li>{@code cli.convert}: turns manifests of ECK or of a Helm chart into ours
  *   <li>{@code cli.preview}: says what applying manifests would do
  *   <li>{@code cli.takeover}: moves a running cluster from ECK or Helm to the operator

@@ -27,13 +27,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads what a cluster reports about the indices of an IndexLifecycle. */
-final class IndexFactsReader {
+public final class IndexFactsReader {
     private static final String USUAL_FIELD = "@timestamp";
 
     private IndexFactsReader() {}
 
     /** Throws a WaitingException if the cluster does not answer. */
-    static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec, RolloverTimes times) {
+    public static IndexFacts read(TargetCluster cluster, IndexLifecycleSpec spec, RolloverTimes times) {
         IndexList all = cluster.require(api -> api.listIndices());
         List<DataStreamInfo> streams = cluster.ask(api -> api.dataStreams());
         Selection selection = Selection.of(TestCopies.excludedFrom(spec.indices()), all, streams, true);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * asked again only when a rollover can have happened: that takes an alias away from the index, or makes another index the write
  * index.
  */
-final class RolloverTimes {
+public final class RolloverTimes {
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     /**

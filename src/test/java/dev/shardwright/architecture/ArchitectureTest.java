@@ -53,7 +53,7 @@ class ArchitectureTest {
             "dev.shardwright.snapshot.recovery.choice",
             "dev.shardwright.snapshot.recovery.point",
             "dev.shardwright.snapshot.recovery.succession",
-            "dev.shardwright.snapshot.shrink");
+            "dev.shardwright.snapshot.datadrop");
 
     private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(Stream.concat(
                     Stream.of("dev.shardwright..plan", "dev.shardwright..resources"), OTHER_PURE_PACKAGES.stream())

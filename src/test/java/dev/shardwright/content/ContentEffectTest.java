@@ -8,7 +8,7 @@ import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.base.elasticsearch.answer.ServerWarnings;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
 import dev.shardwright.base.elasticsearch.content.Primaries;
-import dev.shardwright.content.plan.ContentSpecCheck;
+import dev.shardwright.cli.validation.ContentSpecCheck;
 import dev.shardwright.content.plan.effect.RefusalAdvice;
 import dev.shardwright.fakes.FakeContent;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.content.ContentKind;
-import dev.shardwright.content.plan.ContentSpecCheck;
+import dev.shardwright.cli.validation.ContentSpecCheck;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory.KeyOwner;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory.License;
-import dev.shardwright.base.elasticsearch.takeover.HttpTakeover;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
+import dev.shardwright.cli.takeover.client.ClusterInventory;
+import dev.shardwright.cli.takeover.client.ClusterInventory.KeyOwner;
+import dev.shardwright.cli.takeover.client.ClusterInventory.License;
+import dev.shardwright.cli.takeover.client.HttpTakeover;
 import dev.shardwright.e2e.harness.Cluster;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Elastic;

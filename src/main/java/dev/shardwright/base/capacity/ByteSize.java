@@ -73,7 +73,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
     }
 
     /** This size with the digits that {@link #toString} shows, and at least 1 kB. */
-    ByteSize asPrinted() {
+    public ByteSize asPrinted() {
         return parse(new ByteSize(Math.clamp(bytes, 1000, LARGEST.longValue())).toString());
     }
 

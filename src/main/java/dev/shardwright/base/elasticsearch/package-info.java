@@ -1,6 +1,6 @@
 /**
  * The client of Elasticsearch. Each subject has a package with an interface (*Api), its requests (Http*) and the
- * readers of their answers (*Json): cluster, index, snapshot, definition, content, security and takeover.
+ * readers of their answers (*Json): cluster, index, snapshot, definition, content and security.
  *
  * <p>Begin at {@link ElasticVersion} for versions, or at {@code base.elasticsearch.cluster} for the requests about
  * nodes and shards, and at {@code base.elasticsearch.data} for those of workflows. {@code base.elasticsearch.http}

@@ -20,7 +20,7 @@ import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.Input;
 import dev.shardwright.cli.convert.source.InvalidManifestException;
 import dev.shardwright.cli.convert.source.PodGroup;
-import dev.shardwright.kibana.plan.KibanaSpecCheck;
+import dev.shardwright.cli.validation.KibanaSpecCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

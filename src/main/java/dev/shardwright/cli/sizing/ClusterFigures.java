@@ -1,12 +1,12 @@
 package dev.shardwright.cli.sizing;
 
 import dev.shardwright.base.capacity.ByteSize;
-import dev.shardwright.base.capacity.CapacityRules;
-import dev.shardwright.base.capacity.ClusterSize;
-import dev.shardwright.base.capacity.HeapNeed;
-import dev.shardwright.base.capacity.IndexLayout;
-import dev.shardwright.base.capacity.NodeCount;
-import dev.shardwright.base.capacity.NodeMemory;
+import dev.shardwright.cli.sizing.calculation.CapacityRules;
+import dev.shardwright.cli.sizing.calculation.ClusterSize;
+import dev.shardwright.cli.sizing.calculation.HeapNeed;
+import dev.shardwright.cli.sizing.calculation.IndexLayout;
+import dev.shardwright.cli.sizing.calculation.NodeCount;
+import dev.shardwright.cli.sizing.calculation.NodeMemory;
 import java.util.ArrayList;
 import java.util.List;
 

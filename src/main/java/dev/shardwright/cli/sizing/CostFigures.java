@@ -1,7 +1,7 @@
 package dev.shardwright.cli.sizing;
 
-import dev.shardwright.base.capacity.ClusterSize;
-import dev.shardwright.base.capacity.Prices;
+import dev.shardwright.cli.sizing.calculation.ClusterSize;
+import dev.shardwright.cli.sizing.calculation.Prices;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.shardwright.cli.sizing;
 
 import dev.shardwright.base.capacity.ByteSize;
-import dev.shardwright.base.capacity.ClusterSize;
-import dev.shardwright.base.capacity.NodeMemory;
+import dev.shardwright.cli.sizing.calculation.ClusterSize;
+import dev.shardwright.cli.sizing.calculation.NodeMemory;
 import java.util.stream.Collectors;
 
 /** A plan as an ElasticCluster and an IndexLifecycle. A text and not objects, because it has comments. */

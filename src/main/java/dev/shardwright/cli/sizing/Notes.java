@@ -1,8 +1,8 @@
 package dev.shardwright.cli.sizing;
 
-import dev.shardwright.base.capacity.ClusterSize;
-import dev.shardwright.base.capacity.IndexLayout;
-import dev.shardwright.base.capacity.NodeMemory;
+import dev.shardwright.cli.sizing.calculation.ClusterSize;
+import dev.shardwright.cli.sizing.calculation.IndexLayout;
+import dev.shardwright.cli.sizing.calculation.NodeMemory;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.shardwright.cli.sizing;
 
 import dev.shardwright.base.capacity.ByteSize;
-import dev.shardwright.base.capacity.DataRetention;
 import dev.shardwright.base.capacity.InvalidInputException;
-import dev.shardwright.base.capacity.NodeMemory;
-import dev.shardwright.base.capacity.Period;
-import dev.shardwright.base.capacity.SearchData;
-import dev.shardwright.base.capacity.TimeBasedData;
+import dev.shardwright.cli.sizing.calculation.DataRetention;
+import dev.shardwright.cli.sizing.calculation.NodeMemory;
+import dev.shardwright.cli.sizing.calculation.Period;
+import dev.shardwright.cli.sizing.calculation.SearchData;
+import dev.shardwright.cli.sizing.calculation.TimeBasedData;
 import dev.shardwright.cli.terminal.Terminal;
 import java.util.Arrays;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.shardwright.cli.sizing;
 
 import dev.shardwright.base.capacity.ByteSize;
 import dev.shardwright.base.capacity.InvalidInputException;
-import dev.shardwright.base.capacity.SearchData;
-import dev.shardwright.base.capacity.TimeBasedData;
-import dev.shardwright.base.capacity.WorkingInput;
+import dev.shardwright.cli.sizing.calculation.SearchData;
+import dev.shardwright.cli.sizing.calculation.TimeBasedData;
+import dev.shardwright.cli.sizing.calculation.WorkingInput;
 import java.util.ArrayList;
 import java.util.List;
 

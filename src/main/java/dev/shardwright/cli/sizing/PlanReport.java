@@ -1,6 +1,6 @@
 package dev.shardwright.cli.sizing;
 
-import dev.shardwright.base.capacity.ClusterSize;
+import dev.shardwright.cli.sizing.calculation.ClusterSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

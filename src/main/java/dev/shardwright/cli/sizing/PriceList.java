@@ -1,8 +1,8 @@
 package dev.shardwright.cli.sizing;
 
 import dev.shardwright.base.capacity.InvalidInputException;
-import dev.shardwright.base.capacity.Prices;
 import dev.shardwright.cli.sizing.PriceFile.Value;
+import dev.shardwright.cli.sizing.calculation.Prices;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.HashMap;

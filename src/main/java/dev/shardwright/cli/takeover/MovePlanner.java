@@ -1,9 +1,9 @@
 package dev.shardwright.cli.takeover;
 
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
 import dev.shardwright.cli.takeover.access.PodLogins;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.kibana.KibanaSteps;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Namespace;

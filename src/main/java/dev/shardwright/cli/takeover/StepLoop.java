@@ -2,11 +2,11 @@ package dev.shardwright.cli.takeover;
 
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PortForwards;
 import dev.shardwright.cli.takeover.access.KubernetesFailure;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
 import dev.shardwright.cli.takeover.plan.Leftovers;

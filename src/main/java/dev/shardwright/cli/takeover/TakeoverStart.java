@@ -1,7 +1,6 @@
 package dev.shardwright.cli.takeover;
 
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.convert.Conversion;
 import dev.shardwright.cli.convert.Converter;
 import dev.shardwright.cli.convert.source.InvalidManifestException;
@@ -10,6 +9,7 @@ import dev.shardwright.cli.takeover.access.KubernetesFailure;
 import dev.shardwright.cli.takeover.access.PodLogins;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.kibana.KibanaStart;
 import dev.shardwright.cli.takeover.objects.Data;
 import dev.shardwright.cli.takeover.objects.Kind;

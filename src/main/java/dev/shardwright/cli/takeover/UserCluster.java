@@ -1,6 +1,5 @@
 package dev.shardwright.cli.takeover;
 
-import dev.shardwright.base.elasticsearch.takeover.HttpTakeover;
 import dev.shardwright.cli.kubeconfig.Kubeconfig;
 import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.kubeconfig.PortForwards;
@@ -8,6 +7,7 @@ import dev.shardwright.cli.takeover.access.ClientKubernetes;
 import dev.shardwright.cli.takeover.access.ForwardedConnections;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
+import dev.shardwright.cli.takeover.client.HttpTakeover;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.PrintStream;
 import java.util.Optional;

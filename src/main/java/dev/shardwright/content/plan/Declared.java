@@ -63,7 +63,7 @@ public record Declared(Map<ObjectId, JsonNode> bodies, Map<ObjectId, ObjectFindi
     }
 
     /** Which limit a spec exceeds; empty if none. */
-    static Optional<String> excess(ClusterContentSpec spec) {
+    public static Optional<String> excess(ClusterContentSpec spec) {
         return excess(spec, bytes(spec));
     }
 

@@ -19,14 +19,14 @@ import java.util.Optional;
  *
  * @param version the version in the tag; empty if it has none, or if the tags of this image are numbers of its own
  */
-record OwnImage(String name, Optional<ElasticVersion> version) {
+public record OwnImage(String name, Optional<ElasticVersion> version) {
     /**
      * The image in the spec; empty if there is none.
      *
      * @param deployed the pod template of the Deployment
      * @param cluster the version of the cluster, if it is known
      */
-    static Optional<OwnImage> of(
+    public static Optional<OwnImage> of(
             KibanaSpec spec, Optional<PodTemplateSpec> deployed, Optional<ElasticVersion> cluster) {
         return PodTemplateRule.ownImage(spec)
                 .map(name -> new OwnImage(name, version(ImageName.of(name), spec, deployed, cluster)));
@@ -60,7 +60,7 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
     }
 
     /** Without spec.version, Kibana has the version of its image, because the image cannot follow the cluster. */
-    Optional<ElasticVersion> impliedVersion(Optional<ElasticVersion> running) {
+    public Optional<ElasticVersion> impliedVersion(Optional<ElasticVersion> running) {
         return version.filter(tag -> running.isEmpty() || running.get().compareTo(tag) <= 0);
     }
 
@@ -86,7 +86,7 @@ record OwnImage(String name, Optional<ElasticVersion> version) {
      *
      * @param asked spec.version
      */
-    VersionRule check(VersionRule rule, Optional<ElasticVersion> asked, Optional<ElasticVersion> running) {
+    public VersionRule check(VersionRule rule, Optional<ElasticVersion> asked, Optional<ElasticVersion> running) {
         if (version.isEmpty()) {
             return rule;
         }

@@ -18,14 +18,14 @@ import java.util.function.BiFunction;
  *
  * @param values by the name of the setting
  */
-record SecretSettings(Map<String, String> values, List<ResourceFinding> problems) {
+public record SecretSettings(Map<String, String> values, List<ResourceFinding> problems) {
 
     /**
      * Reads them from the Secrets.
      *
      * @param check finds a problem in the names of the settings at one place of the spec
      */
-    static SecretSettings of(
+    public static SecretSettings of(
             List<SecureSettingsRef> refs,
             Map<String, Optional<Secret>> secrets,
             BiFunction<String, Collection<String>, Optional<ResourceFinding>> check) {

@@ -68,7 +68,7 @@ public final class AdmissionRule {
                                 + " does not exist in this namespace: create it, or correct spec.clusterRef");
     }
 
-    static Optional<ResourceFinding> refusal(ElasticCluster cluster, ElasticUser user) {
+    public static Optional<ResourceFinding> refusal(ElasticCluster cluster, ElasticUser user) {
         List<String> roles = user.getSpec().roles();
         List<String> notGranted =
                 AccessRule.notGranted(cluster, user.getMetadata().getNamespace(), roles);
@@ -76,7 +76,7 @@ public final class AdmissionRule {
     }
 
     /** The problem of a user that no cluster accepts. */
-    static Optional<ResourceFinding> invalid(ElasticUser user) {
+    public static Optional<ResourceFinding> invalid(ElasticUser user) {
         List<String> roles = user.getSpec().roles();
         Optional<String> ofRoles =
                 roles.isEmpty() ? Optional.of("at least one role is needed") : AccessRule.invalid(roles);

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
 import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.takeover.TakeoverRequest.Goal;
@@ -12,6 +11,7 @@ import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
 import dev.shardwright.cli.takeover.access.PodConnections;
 import dev.shardwright.cli.takeover.access.TakeoverObserver;
 import dev.shardwright.cli.takeover.access.Time;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.objects.CommandLines;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;

@@ -5,7 +5,7 @@ import dev.shardwright.api.SecureSettingsRef;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.cli.preview.Resources;
-import dev.shardwright.kibana.plan.KibanaSpecCheck;
+import dev.shardwright.cli.validation.KibanaSpecCheck;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.shardwright.cli.takeover.access;
 
-import dev.shardwright.base.elasticsearch.takeover.HttpTakeover;
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
 import dev.shardwright.cli.kubeconfig.PortForwards;
+import dev.shardwright.cli.takeover.client.HttpTakeover;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /** Reaches the pods through port-forwards. */

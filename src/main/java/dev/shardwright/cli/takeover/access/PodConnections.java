@@ -1,7 +1,7 @@
 package dev.shardwright.cli.takeover.access;
 
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /** Reaches Elasticsearch in a pod. */

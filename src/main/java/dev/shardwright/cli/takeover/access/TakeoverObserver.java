@@ -2,11 +2,11 @@ package dev.shardwright.cli.takeover.access;
 
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
-import dev.shardwright.base.elasticsearch.takeover.TakeoverApi;
 import dev.shardwright.cli.kubeconfig.PodLogin;
 import dev.shardwright.cli.kubeconfig.PodPort;
 import dev.shardwright.cli.kubeconfig.PortForwards;
+import dev.shardwright.cli.takeover.client.ClusterFacts;
+import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
 import dev.shardwright.cli.takeover.objects.Namespace;

@@ -5,7 +5,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.elasticsearch.search.PartialResults;
-import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
+import dev.shardwright.cli.takeover.client.ClusterFacts;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.cli.takeover.source.SourceKind;
 import java.util.ArrayList;

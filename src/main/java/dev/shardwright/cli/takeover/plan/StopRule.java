@@ -2,8 +2,8 @@ package dev.shardwright.cli.takeover.plan;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
-import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
 import dev.shardwright.base.util.ShortList;
+import dev.shardwright.cli.takeover.client.ClusterFacts;
 import dev.shardwright.cli.takeover.objects.Pods;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord.Node;
 import java.util.List;

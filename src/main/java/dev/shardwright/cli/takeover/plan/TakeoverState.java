@@ -3,7 +3,7 @@ package dev.shardwright.cli.takeover.plan;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.ClusterFacts;
+import dev.shardwright.cli.takeover.client.ClusterFacts;
 import dev.shardwright.cli.takeover.objects.CommandLines;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;

@@ -2,12 +2,12 @@ package dev.shardwright.cli.takeover.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory.KeyOwner;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory.License;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cli.convert.eck.EckDependent;
+import dev.shardwright.cli.takeover.client.ClusterInventory;
+import dev.shardwright.cli.takeover.client.ClusterInventory.KeyOwner;
+import dev.shardwright.cli.takeover.client.ClusterInventory.License;
 import dev.shardwright.cli.takeover.objects.Data;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;

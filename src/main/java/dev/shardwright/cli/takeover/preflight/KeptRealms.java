@@ -2,9 +2,9 @@ package dev.shardwright.cli.takeover.preflight;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.takeover.ClusterInventory.KeyOwner;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cli.convert.draft.RealmSettings;
+import dev.shardwright.cli.takeover.client.ClusterInventory.KeyOwner;
 import dev.shardwright.cli.takeover.plan.RealmFiles;
 import dev.shardwright.cli.takeover.source.SourceKind;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.shardwright.migration.documents.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
-import dev.shardwright.base.elasticsearch.documents.VectorFields;
 import dev.shardwright.base.elasticsearch.layout.IndexDefinition;
 import dev.shardwright.base.util.ShortList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.SeqRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

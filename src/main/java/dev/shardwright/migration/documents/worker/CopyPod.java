@@ -1,9 +1,9 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.SourceBytes;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
-import dev.shardwright.base.elasticsearch.documents.VectorFields;
+import dev.shardwright.migration.documents.plan.VectorFields;
+import dev.shardwright.migration.documents.worker.client.SourceBytes;
+import dev.shardwright.migration.documents.worker.client.SplitSource;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.Optional;
 
 /**
@@ -28,7 +29,7 @@ final class DocumentComparison {
             return false;
         }
         SourceBytes content = other.get().source();
-        return one.source().hasTextOf(content) || vectors().haveSameContent(one.source(), content);
+        return one.source().hasTextOf(content) || SplitSource.haveSameContent(one.source(), content, vectors());
     }
 
     private VectorFields vectors() {

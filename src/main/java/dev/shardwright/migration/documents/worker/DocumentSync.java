@@ -1,8 +1,8 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.Checkpoints;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.Statistics;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.Histories;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.Checkpoints;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.Statistics;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.KeyPage;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import dev.shardwright.migration.documents.worker.DocumentSync.Scope;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.KeyPage;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
 import java.util.Iterator;
 import java.util.List;
 

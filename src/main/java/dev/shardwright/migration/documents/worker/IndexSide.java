@@ -1,12 +1,12 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.Checkpoints;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import dev.shardwright.migration.documents.order.Histories;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.Checkpoints;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.shardwright.migration.documents.worker;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.HttpDocuments;
 import dev.shardwright.base.elasticsearch.target.Target;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.HttpDocuments;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

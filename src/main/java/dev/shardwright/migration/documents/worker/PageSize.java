@@ -1,8 +1,8 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,13 +1,13 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
-import dev.shardwright.base.elasticsearch.documents.WriteResult;
-import dev.shardwright.base.elasticsearch.documents.WriteResult.Effect;
 import dev.shardwright.base.util.Backoff;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.DocumentWrite;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.DocumentsException.Cause;
+import dev.shardwright.migration.documents.worker.client.WriteResult;
+import dev.shardwright.migration.documents.worker.client.WriteResult.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
-import dev.shardwright.base.elasticsearch.documents.WriteResult;
+import dev.shardwright.migration.documents.worker.client.DocumentWrite;
+import dev.shardwright.migration.documents.worker.client.WriteResult;
 import java.util.regex.Pattern;
 
 /** Decides whether a write that the target keeps rejecting says something about its document, or only about the target. */

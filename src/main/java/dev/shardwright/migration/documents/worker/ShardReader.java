@@ -1,8 +1,8 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.SeqRange;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

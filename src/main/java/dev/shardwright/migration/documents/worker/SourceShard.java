@@ -1,10 +1,10 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.worker.DocumentSync.Scope;
 import dev.shardwright.migration.documents.worker.Ledger.Line;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.SeqRange;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.shardwright.migration.documents.worker;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
-import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.migration.documents.order.CopyOrder;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.DocumentWrite;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
+import dev.shardwright.migration.documents.worker.client.WriteResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -21,7 +21,7 @@ import dev.shardwright.base.kubernetes.status.StalledRule;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
-import dev.shardwright.snapshot.shrink.Amounts;
+import dev.shardwright.snapshot.datadrop.Amounts;
 import dev.shardwright.snapshot.steps.TransferProgress;
 import dev.shardwright.snapshot.verification.CarriedCounts;
 import dev.shardwright.snapshot.verification.Counts;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param isRetentionClear whether the retention is valid; otherwise nothing is deleted
  * @param problems the messages about invalid fields
  */
-record ParsedSchedule(
+public record ParsedSchedule(
         Optional<Cron> runs,
         Optional<Cron> drills,
         Optional<Duration> maxAge,
@@ -27,7 +27,7 @@ record ParsedSchedule(
         List<String> problems) {
     private static final Pattern AGE = Pattern.compile("([1-9][0-9]{0,5})([hdw])");
 
-    static ParsedSchedule of(SnapshotScheduleSpec spec) {
+    public static ParsedSchedule of(SnapshotScheduleSpec spec) {
         Cron.Reading runs = Cron.ofRuns(spec);
         Optional<Cron.Reading> drills = Optional.ofNullable(spec.drill())
                 .map(drill -> Cron.read("spec.drill.schedule", drill.schedule(), spec.timeZone()));

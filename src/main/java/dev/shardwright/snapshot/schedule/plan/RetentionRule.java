@@ -34,7 +34,7 @@ public final class RetentionRule {
     }
 
     /** The rule of a schedule; empty if it keeps all snapshots, or if its retention is not valid. */
-    static Optional<RetentionRule> of(ScheduleView view, ParsedSchedule understood, Instant now) {
+    public static Optional<RetentionRule> of(ScheduleView view, ParsedSchedule understood, Instant now) {
         if (!understood.isRetentionClear()) {
             return Optional.empty();
         }
@@ -60,7 +60,7 @@ public final class RetentionRule {
         return all().stream().findFirst();
     }
 
-    List<ScheduleChange> all() {
+    public List<ScheduleChange> all() {
         List<ScheduleChange> deletions = new ArrayList<>(good());
         deletions.addAll(bad());
         return deletions;

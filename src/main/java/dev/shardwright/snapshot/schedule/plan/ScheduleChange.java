@@ -7,7 +7,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
-import dev.shardwright.snapshot.shrink.Drop;
+import dev.shardwright.snapshot.datadrop.Drop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;

@@ -6,11 +6,11 @@ import static dev.shardwright.migration.documents.worker.FakeJob.TO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport.State;
+import dev.shardwright.migration.documents.worker.client.DocumentWrite;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.DocumentsException.Cause;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;

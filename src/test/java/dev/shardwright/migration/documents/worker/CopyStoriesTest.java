@@ -4,10 +4,10 @@ import static dev.shardwright.migration.documents.worker.FakeDocuments.key;
 import static dev.shardwright.migration.documents.worker.FakeJob.FROM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException.Cause;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.DocumentsException.Cause;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

@@ -2,19 +2,19 @@ package dev.shardwright.migration.documents.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.shardwright.base.elasticsearch.documents.DocumentWrite;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi;
-import dev.shardwright.base.elasticsearch.documents.DocumentsApi.SeqRange;
-import dev.shardwright.base.elasticsearch.documents.DocumentsException;
-import dev.shardwright.base.elasticsearch.documents.HttpDocuments;
-import dev.shardwright.base.elasticsearch.documents.SourceBytes;
-import dev.shardwright.base.elasticsearch.documents.StoredDocument;
-import dev.shardwright.base.elasticsearch.documents.WriteResult;
 import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.BaseUrl;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.target.Trust;
+import dev.shardwright.migration.documents.worker.client.DocumentWrite;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi;
+import dev.shardwright.migration.documents.worker.client.DocumentsApi.SeqRange;
+import dev.shardwright.migration.documents.worker.client.DocumentsException;
+import dev.shardwright.migration.documents.worker.client.HttpDocuments;
+import dev.shardwright.migration.documents.worker.client.SourceBytes;
+import dev.shardwright.migration.documents.worker.client.StoredDocument;
+import dev.shardwright.migration.documents.worker.client.WriteResult;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
 import dev.shardwright.server.Site;

@@ -11,6 +11,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotSpec;
 import dev.shardwright.cli.convert.text.Documents;
 import dev.shardwright.cli.preview.Verdicts;
+import dev.shardwright.cli.preview.outlook.RetentionPreview;
 import dev.shardwright.snapshot.schedule.Scene;
 import dev.shardwright.snapshot.schedule.plan.ScheduleChange.DeleteSnapshot;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -8,7 +8,7 @@ import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.catalog.ChoiceText;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.catalog.WantedSnapshot;
-import dev.shardwright.snapshot.shrink.Amounts;
+import dev.shardwright.snapshot.datadrop.Amounts;
 import dev.shardwright.snapshot.verification.MemberNames;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,0 @@
-/**
- * The requests of the command takeover.
- *
- * <p>Begin at {@link TakeoverApi}.
- */
-package dev.shardwright.base.elasticsearch.takeover;
