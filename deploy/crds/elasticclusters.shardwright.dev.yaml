@@ -260,6 +260,15 @@ spec:
                             - Cluster
                             - Local
                           type: string
+                        labels:
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                          description: Labels of this Service alone. They win over
+                            those of spec.metadata.
+                          type: object
+                          maxProperties: 50
+                          nullable: true
                         loadBalancerClass:
                           description: "Only for the type LoadBalancer: the controller\
                             \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -338,6 +347,13 @@ spec:
                           message: "externalTrafficPolicy needs type: NodePort or\
                             \ LoadBalancer"
                           rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.externalTrafficPolicy)
+                        - fieldPath: .labels
+                          message: "service.labels: the operator sets app.kubernetes.io/name,\
+                            \ instance and managed-by, and all labels of shardwright.dev:\
+                            \ use another key"
+                          rule: "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')\
+                            \ && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',\
+                            \ 'app.kubernetes.io/managed-by']))"
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."
@@ -538,11 +554,108 @@ spec:
                   properties:
                     disabled:
                       description: "true: no NetworkPolicy. Default false: only the\
-                        \ nodes of the cluster can connect to the transport port;\
-                        \ all clients can connect to the HTTP port, which requires\
-                        \ a password."
+                        \ nodes of the cluster can connect to the transport port,\
+                        \ and httpFrom says who can connect to the HTTP port."
                       type: boolean
+                    httpFrom:
+                      description: "Who may connect to the HTTP port, as in the field\
+                        \ from of a NetworkPolicy. The operator adds itself, the nodes,\
+                        \ and the Kibanas and the Jobs of copies in this namespace.\
+                        \ An empty list admits only these. Default: all clients. If\
+                        \ a NetworkPolicy limits the ingress of the whole namespace,\
+                        \ a new cluster waits for this field. A change restarts no\
+                        \ node."
+                      items:
+                        properties:
+                          ipBlock:
+                            properties:
+                              cidr:
+                                type: string
+                                description: "A range, for example 10.0.0.0/8."
+                              except:
+                                items:
+                                  type: string
+                                type: array
+                                description: Ranges in it that are left out.
+                            type: object
+                            description: Addresses outside of Kubernetes.
+                            required:
+                              - cidr
+                          namespaceSelector:
+                            properties:
+                              matchExpressions:
+                                items:
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The key of a label.
+                                    operator:
+                                      type: string
+                                      description: "In, NotIn, Exists or DoesNotExist."
+                                    values:
+                                      items:
+                                        type: string
+                                      type: array
+                                      description: The values for In and NotIn.
+                                  type: object
+                                  required:
+                                    - key
+                                    - operator
+                                type: array
+                                description: Requirements that must all be met.
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                type: object
+                                description: Labels that must have these values.
+                                nullable: true
+                            type: object
+                            description: "Namespaces by their labels. {} selects all."
+                          podSelector:
+                            properties:
+                              matchExpressions:
+                                items:
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The key of a label.
+                                    operator:
+                                      type: string
+                                      description: "In, NotIn, Exists or DoesNotExist."
+                                    values:
+                                      items:
+                                        type: string
+                                      type: array
+                                      description: The values for In and NotIn.
+                                  type: object
+                                  required:
+                                    - key
+                                    - operator
+                                type: array
+                                description: Requirements that must all be met.
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                type: object
+                                description: Labels that must have these values.
+                                nullable: true
+                            type: object
+                            description: "Pods by their labels. Without namespaceSelector:\
+                              \ in this namespace."
+                        type: object
+                      maxItems: 100
+                      type: array
                   type: object
+                  x-kubernetes-validations:
+                    - fieldPath: .httpFrom
+                      message: "networkPolicy.httpFrom has no effect with disabled:\
+                        \ true: remove one of them"
+                      rule: '!has(self.httpFrom) || !has(self.disabled) || !self.disabled'
+                    - fieldPath: .httpFrom
+                      message: "networkPolicy.httpFrom: an entry needs podSelector,\
+                        \ namespaceSelector or both, or else only ipBlock"
+                      rule: "!has(self.httpFrom) || self.httpFrom.all(p, has(p.ipBlock)\
+                        \ != (has(p.podSelector) || has(p.namespaceSelector)))"
                 nodePools:
                   description: Pools of nodes. All nodes of a pool have the same configuration.
                   items:
@@ -766,6 +879,15 @@ spec:
                               - Cluster
                               - Local
                             type: string
+                          labels:
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                            description: Labels of this Service alone. They win over
+                              those of spec.metadata.
+                            type: object
+                            maxProperties: 50
+                            nullable: true
                           loadBalancerClass:
                             description: "Only for the type LoadBalancer: the controller\
                               \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -835,9 +957,58 @@ spec:
                               \ LoadBalancer"
                             rule: (has(self.type) && self.type != 'ClusterIP') ||
                               !has(self.externalTrafficPolicy)
+                          - fieldPath: .labels
+                            message: "service.labels: the operator sets app.kubernetes.io/name,\
+                              \ instance and managed-by, and all labels of shardwright.dev:\
+                              \ use another key"
+                            rule: "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')\
+                              \ && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',\
+                              \ 'app.kubernetes.io/managed-by']))"
                       storage:
                         description: The volume of each node.
                         properties:
+                          metadata:
+                            description: "Labels and annotations for the volume claims\
+                              \ alone. They win over those of the cluster's spec.metadata.\
+                              \ A change reaches the existing claims, and restarts\
+                              \ no node."
+                            properties:
+                              annotations:
+                                additionalProperties:
+                                  type: string
+                                description: "Annotations, for example example.com/cost-center:\
+                                  \ \"4711\"."
+                                type: object
+                                maxProperties: 50
+                                nullable: true
+                              labels:
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                                description: "Labels, for example team: search."
+                                type: object
+                                maxProperties: 50
+                                nullable: true
+                            type: object
+                            x-kubernetes-validations:
+                              - fieldPath: .labels
+                                message: "metadata.labels: the operator sets app.kubernetes.io/name,\
+                                  \ instance and managed-by, and all labels of shardwright.dev:\
+                                  \ use another key"
+                                rule: "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')\
+                                  \ && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',\
+                                  \ 'app.kubernetes.io/managed-by']))"
+                              - fieldPath: .annotations
+                                message: "metadata.annotations: the operator sets\
+                                  \ all annotations of shardwright.dev: use another\
+                                  \ key"
+                                rule: "!has(self.annotations) || self.annotations.all(k,\
+                                  \ !k.startsWith('shardwright.dev/'))"
+                              - fieldPath: .labels
+                                message: "metadata.labels: a value must contain only\
+                                  \ letters, digits, -, _ and ., and begin and end\
+                                  \ with a letter or digit"
+                                rule: "!has(self.labels) || self.labels.all(k, self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                           replaceLostVolumeAfter:
                             description: "For volumes on the disk of one host. If\
                               \ the Kubernetes node has not existed for this time,\
@@ -1018,6 +1189,13 @@ spec:
                         \ ZIP files"
                       rule: "self.all(p, p.matches('^[A-Za-z0-9][!-~]*$'))"
                   x-kubernetes-list-type: set
+                podTemplate:
+                  description: "Changes to the pod template of all pools, as in nodePools[].podTemplate.\
+                    \ A pool's own podTemplate and resources are merged into it, and\
+                    \ win. A change restarts the nodes."
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
                 podUser:
                   description: "Image (default): user 1000 and volume group 1000,\
                     \ as in the official image. Platform: the pods do not ask for\

@@ -172,6 +172,15 @@ spec:
                             - Cluster
                             - Local
                           type: string
+                        labels:
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                          description: Labels of this Service alone. They win over
+                            those of spec.metadata.
+                          type: object
+                          maxProperties: 50
+                          nullable: true
                         loadBalancerClass:
                           description: "Only for the type LoadBalancer: the controller\
                             \ that creates the load balancer, for example service.k8s.aws/nlb.\
@@ -240,6 +249,13 @@ spec:
                           message: "externalTrafficPolicy needs type: NodePort or\
                             \ LoadBalancer"
                           rule: (has(self.type) && self.type != 'ClusterIP') || !has(self.externalTrafficPolicy)
+                        - fieldPath: .labels
+                          message: "service.labels: the operator sets app.kubernetes.io/name,\
+                            \ instance and managed-by, and all labels of shardwright.dev:\
+                            \ use another key"
+                          rule: "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')\
+                            \ && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',\
+                            \ 'app.kubernetes.io/managed-by']))"
                     tls:
                       description: "TLS of the HTTP port. Default: enabled, with a\
                         \ certificate that the operator issues."

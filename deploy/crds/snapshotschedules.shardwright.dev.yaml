@@ -171,6 +171,48 @@ spec:
                         storage:
                           description: The volume of each node.
                           properties:
+                            metadata:
+                              description: "Labels and annotations for the volume\
+                                \ claims alone. They win over those of the cluster's\
+                                \ spec.metadata. A change reaches the existing claims,\
+                                \ and restarts no node."
+                              properties:
+                                annotations:
+                                  additionalProperties:
+                                    type: string
+                                  description: "Annotations, for example example.com/cost-center:\
+                                    \ \"4711\"."
+                                  type: object
+                                  maxProperties: 50
+                                  nullable: true
+                                labels:
+                                  additionalProperties:
+                                    type: string
+                                    maxLength: 63
+                                  description: "Labels, for example team: search."
+                                  type: object
+                                  maxProperties: 50
+                                  nullable: true
+                              type: object
+                              x-kubernetes-validations:
+                                - fieldPath: .labels
+                                  message: "metadata.labels: the operator sets app.kubernetes.io/name,\
+                                    \ instance and managed-by, and all labels of shardwright.dev:\
+                                    \ use another key"
+                                  rule: "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')\
+                                    \ && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',\
+                                    \ 'app.kubernetes.io/managed-by']))"
+                                - fieldPath: .annotations
+                                  message: "metadata.annotations: the operator sets\
+                                    \ all annotations of shardwright.dev: use another\
+                                    \ key"
+                                  rule: "!has(self.annotations) || self.annotations.all(k,\
+                                    \ !k.startsWith('shardwright.dev/'))"
+                                - fieldPath: .labels
+                                  message: "metadata.labels: a value must contain\
+                                    \ only letters, digits, -, _ and ., and begin\
+                                    \ and end with a letter or digit"
+                                  rule: "!has(self.labels) || self.labels.all(k, self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                             replaceLostVolumeAfter:
                               description: "For volumes on the disk of one host. If\
                                 \ the Kubernetes node has not existed for this time,\

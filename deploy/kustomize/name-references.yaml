@@ -5,6 +5,12 @@ nameReference:
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/http/tls/clientCAs/configMapName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/transport/trustedCAs/configMapName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/configMap/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/projected/sources/configMap/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/initContainers/envFrom/configMapRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/initContainers/env/valueFrom/configMapKeyRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/containers/envFrom/configMapRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/containers/env/valueFrom/configMapKeyRef/name}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/configMap/name}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/projected/sources/configMap/name}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/initContainers/envFrom/configMapRef/name}
@@ -43,30 +49,35 @@ nameReference:
       - {group: shardwright.dev, kind: ElasticUser, path: spec/clusterRef/name}
   - kind: PersistentVolumeClaim
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/persistentVolumeClaim/claimName}
   - kind: PriorityClass
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/priorityClassName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/priorityClassName}
   - kind: ResourceClaim
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/resourceClaims/resourceClaimName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/resourceClaims/resourceClaimName}
   - kind: ResourceClaimTemplate
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/resourceClaims/resourceClaimTemplateName}
   - kind: RuntimeClass
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/runtimeClassName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/runtimeClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/runtimeClassName}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/runtimeClassName}
@@ -84,6 +95,16 @@ nameReference:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/secureSettings/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/http/tls/clientCAs/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/transport/trustedCAs/secretName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/imagePullSecrets/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/secret/secretName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/projected/sources/secret/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/csi/nodePublishSecretRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/azureFile/secretName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/iscsi/secretRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/initContainers/envFrom/secretRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/initContainers/env/valueFrom/secretKeyRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/containers/envFrom/secretRef/name}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/containers/env/valueFrom/secretKeyRef/name}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/imagePullSecrets/name}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/secret/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/projected/sources/secret/name}
@@ -151,12 +172,15 @@ nameReference:
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/containers/env/valueFrom/secretKeyRef/name}
   - kind: SecretProviderClass
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: Migration, path: spec/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
       - {group: shardwright.dev, kind: ClusterContent, path: spec/copyJob/podTemplate/spec/volumes/csi/volumeAttributes/secretProviderClass}
   - kind: ServiceAccount
     fieldSpecs:
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/serviceAccountName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/serviceAccount}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/serviceAccountName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/serviceAccount}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/serviceAccountName}
@@ -183,6 +207,7 @@ nameReference:
   - kind: StorageClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/storage/storageClassName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName}
       - {group: shardwright.dev, kind: SnapshotSchedule, path: spec/drill/throwAwayCluster/storage/storageClassName}
@@ -191,6 +216,7 @@ nameReference:
   - kind: VolumeAttributesClass
     fieldSpecs:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/storage/volumeAttributesClassName}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/nodePools/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
       - {group: shardwright.dev, kind: Kibana, path: spec/podTemplate/spec/volumes/ephemeral/volumeClaimTemplate/spec/volumeAttributesClassName}
       - {group: shardwright.dev, kind: SnapshotSchedule, path: spec/drill/throwAwayCluster/storage/volumeAttributesClassName}

@@ -4,13 +4,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
 
-/** Labels and annotations that all objects of a cluster have in common. */
+/** Labels and annotations that several objects have in common. */
 @ValidationRule(
-        value = "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')"
-                + " && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',"
-                + " 'app.kubernetes.io/managed-by']))",
-        message = "metadata.labels: the operator sets app.kubernetes.io/name, instance and managed-by, and all labels"
-                + " of shardwright.dev: use another key",
+        value = CommonMetadata.NO_OWN_LABEL,
+        message = "metadata." + CommonMetadata.NO_OWN_LABEL_MESSAGE,
         fieldPath = ".labels")
 @ValidationRule(
         value = "!has(self.annotations) || self.annotations.all(k, !k.startsWith('shardwright.dev/'))",
@@ -29,6 +26,13 @@ public record CommonMetadata(
         @Reported(Reported.As.ANNOTATIONS)
         @JsonPropertyDescription("Annotations, for example example.com/cost-center: \"4711\".")
         Map<String, String> annotations) {
+
+    static final String NO_OWN_LABEL = "!has(self.labels) || self.labels.all(k, !k.startsWith('shardwright.dev/')"
+            + " && !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',"
+            + " 'app.kubernetes.io/managed-by']))";
+
+    static final String NO_OWN_LABEL_MESSAGE = "labels: the operator sets app.kubernetes.io/name, instance and"
+            + " managed-by, and all labels of shardwright.dev: use another key";
 
     public CommonMetadata {
         labels = Copies.of(labels);

@@ -29,6 +29,12 @@ public enum ConditionReason implements Reason {
                     + " is not allowed: see [zones](pods.md#spread-nodes-over-hosts-and-zones). Or `storage.replaceLostVolumeAfter` is set, and"
                     + " `deploy/lost-volumes` is not installed: see [hosts](hosts.md)",
             "ask the administrator of the operator for the permission, or remove the field"),
+    ClientsNotNamed(
+            Stalled,
+            "True",
+            "a NetworkPolicy limits the ingress of the whole namespace, and the spec does not say who may connect to the"
+                    + " HTTP port. The operator does not open it to all",
+            "set `networkPolicy.httpFrom`: see [network policy](pods.md#network-policy)"),
     SecretMissing(
             Stalled,
             "True",

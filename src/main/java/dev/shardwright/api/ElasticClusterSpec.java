@@ -185,7 +185,14 @@ public record ElasticClusterSpec(
                 "The Secret with a paid license: the JSON file from Elastic, also one for ECK, as its only key or under"
                         + " the key license. It is installed without a restart, and again when it changes. Without this"
                         + " field, the cluster keeps the license that it has. A new cluster has the basic license.")
-        SecretRef license) {
+        SecretRef license,
+
+        @Reported(Reported.As.OBJECT)
+        @SchemaFrom(type = Object.class)
+        @PreserveUnknownFields
+        @JsonPropertyDescription("Changes to the pod template of all pools, as in nodePools[].podTemplate. A pool's own"
+                + " podTemplate and resources are merged into it, and win. A change restarts the nodes.")
+        Map<String, Object> podTemplate) {
 
     /** CEL: whether the pool p has nodes, or gets them from the old owner. */
     static final String HAS_NODES = "(p.replicas > 0 || has(p.autoscaling) || has(self.takeover))";
@@ -199,6 +206,7 @@ public record ElasticClusterSpec(
         nodePools = Copies.of(nodePools);
         config = config == null ? Map.of() : config;
         placement = placement == null ? new Placement(null, null) : placement;
+        podTemplate = podTemplate == null ? Map.of() : podTemplate;
         kernel = kernel == null ? new Kernel(null) : kernel;
         http = http == null ? new Http(null, null) : http;
         auth = auth == null ? new Auth(null, null, null, null, null) : auth;
@@ -208,7 +216,7 @@ public record ElasticClusterSpec(
         hibernate = Boolean.TRUE.equals(hibernate);
         certificates = certificates == null ? new Certificates(null, null) : certificates;
         volumeRetention = volumeRetention == null ? VolumeRetention.Retain : volumeRetention;
-        networkPolicy = networkPolicy == null ? new NetworkPolicySpec(null) : networkPolicy;
+        networkPolicy = networkPolicy == null ? new NetworkPolicySpec(null, null) : networkPolicy;
         metadata = metadata == null ? new CommonMetadata(null, null) : metadata;
         transport = transport == null ? new Transport(null) : transport;
     }

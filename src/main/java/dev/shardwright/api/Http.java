@@ -13,6 +13,6 @@ public record Http(
 
     public Http {
         tls = tls == null ? new HttpTls(null, null, null, null, null, null) : tls;
-        service = service == null ? new HttpService(null, null, null, null, null, null, null) : service;
+        service = service == null ? new HttpService(null, null, null, null, null, null, null, null) : service;
     }
 }

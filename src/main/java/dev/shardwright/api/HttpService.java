@@ -35,9 +35,17 @@ import java.util.Map;
         value = HttpService.IS_EXTERNAL + " || !has(self.externalTrafficPolicy)",
         message = "externalTrafficPolicy needs type: NodePort or LoadBalancer",
         fieldPath = ".externalTrafficPolicy")
+@ValidationRule(
+        value = CommonMetadata.NO_OWN_LABEL,
+        message = "service." + CommonMetadata.NO_OWN_LABEL_MESSAGE,
+        fieldPath = ".labels")
 public record HttpService(
         @Reported @Default("ClusterIP") @JsonPropertyDescription("ClusterIP (default), NodePort or LoadBalancer.")
         Type type,
+
+        @Reported(Reported.As.ALL)
+        @JsonPropertyDescription("Labels of this Service alone. They win over those of spec.metadata.")
+        Map<String, String> labels,
 
         @Reported(Reported.As.ANNOTATIONS)
         @JsonPropertyDescription("Annotations of the Service, for example those a load balancer controller reads.")
@@ -95,6 +103,7 @@ public record HttpService(
 
     public HttpService {
         type = type == null ? Type.ClusterIP : type;
+        labels = Copies.of(labels);
         annotations = Copies.of(annotations);
         loadBalancerSourceRanges = Copies.of(loadBalancerSourceRanges);
         pools = Copies.of(pools);

@@ -169,7 +169,8 @@ public record NodePool(
                         volume,
                         storage.storageClassName(),
                         storage.replaceLostVolumeAfter(),
-                        storage.volumeAttributesClassName()))
+                        storage.volumeAttributesClassName(),
+                        storage.metadata()))
                 .build();
     }
 

@@ -50,4 +50,10 @@ public record Storage(
         @JsonPropertyDescription("VolumeAttributesClass of the volumes, which sets for example IOPS and throughput."
                 + " Default: none. A change modifies the existing volumes without a restart. If you remove the field,"
                 + " they keep their class. It needs Kubernetes 1.34, or the feature gate VolumeAttributesClass.")
-        String volumeAttributesClassName) {}
+        String volumeAttributesClassName,
+
+        @Reported
+        @JsonPropertyDescription(
+                "Labels and annotations for the volume claims alone. They win over those of the cluster's"
+                        + " spec.metadata. A change reaches the existing claims, and restarts no node.")
+        CommonMetadata metadata) {}

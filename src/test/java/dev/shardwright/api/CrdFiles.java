@@ -126,10 +126,12 @@ final class CrdFiles {
                 .listMap("status.autoscaling", "pool")
                 .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
                 .listSet("spec.http.tls.trustSecrets")
-                .maxItemLength("spec.http.tls.trustSecrets", LONGEST_HOST)
-                .maxProperties("spec.metadata.labels", MOST_LABELS)
-                .maxValueLength("spec.metadata.labels", LONGEST_LABEL)
-                .maxProperties("spec.metadata.annotations", MOST_LABELS);
+                .maxItemLength("spec.http.tls.trustSecrets", LONGEST_HOST);
+        metadata(schema, "spec.metadata");
+        metadata(schema, "spec.nodePools[].storage.metadata");
+        labels(schema, "spec.http.service");
+        labels(schema, "spec.nodePools[].service");
+        peers(schema, "spec.networkPolicy.httpFrom[]");
         resources(schema, "spec.nodePools[].resources");
     }
 
@@ -163,6 +165,7 @@ final class CrdFiles {
                 .maxItemLength("spec.template.spec.featureStates", LONGEST_NAME)
                 .maxItemLength("spec.drill.indices", LONGEST_NAME);
         resources(schema, "spec.drill.throwAwayCluster.resources");
+        metadata(schema, "spec.drill.throwAwayCluster.storage.metadata");
     }
 
     private static void finishRestore(SchemaEditor schema) {
@@ -242,10 +245,9 @@ final class CrdFiles {
                         "spec.http.tls.subjectAltNames",
                         "More host names and IP addresses for the certificate that the operator issues. It always has"
                                 + " the names of the Service, localhost, and the host of publicBaseUrl.")
-                .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST)
-                .maxProperties("spec.metadata.labels", MOST_LABELS)
-                .maxValueLength("spec.metadata.labels", LONGEST_LABEL)
-                .maxProperties("spec.metadata.annotations", MOST_LABELS);
+                .maxItemLength("spec.http.tls.subjectAltNames", LONGEST_HOST);
+        metadata(schema, "spec.metadata");
+        labels(schema, "spec.http.service");
         resources(schema, "spec.resources");
     }
 
@@ -266,6 +268,33 @@ final class CrdFiles {
                 .maxValueLength(path + ".limits", 32)
                 .onlyKnown(path + ".requests", "memory")
                 .onlyKnown(path + ".limits", "memory");
+    }
+
+    private static void metadata(SchemaEditor schema, String path) {
+        labels(schema, path);
+        schema.maxProperties(path + ".annotations", MOST_LABELS);
+    }
+
+    private static void labels(SchemaEditor schema, String path) {
+        schema.maxProperties(path + ".labels", MOST_LABELS).maxValueLength(path + ".labels", LONGEST_LABEL);
+    }
+
+    /** Describes the fields of a NetworkPolicyPeer, and requires those that Kubernetes requires. */
+    private static void peers(SchemaEditor schema, String path) {
+        schema.describe(path + ".podSelector", "Pods by their labels. Without namespaceSelector: in this namespace.")
+                .describe(path + ".namespaceSelector", "Namespaces by their labels. {} selects all.")
+                .describe(path + ".ipBlock", "Addresses outside of Kubernetes.")
+                .describe(path + ".ipBlock.cidr", "A range, for example 10.0.0.0/8.")
+                .describe(path + ".ipBlock.except", "Ranges in it that are left out.")
+                .required(path + ".ipBlock", "cidr");
+        for (String selector : List.of(path + ".podSelector", path + ".namespaceSelector")) {
+            schema.describe(selector + ".matchLabels", "Labels that must have these values.")
+                    .describe(selector + ".matchExpressions", "Requirements that must all be met.")
+                    .describe(selector + ".matchExpressions[].key", "The key of a label.")
+                    .describe(selector + ".matchExpressions[].operator", "In, NotIn, Exists or DoesNotExist.")
+                    .describe(selector + ".matchExpressions[].values", "The values for In and NotIn.")
+                    .required(selector + ".matchExpressions[]", "key", "operator");
+        }
     }
 
     /** Gives conditions the rules and descriptions that metav1.Condition has. */

@@ -95,7 +95,7 @@ public final class World {
                 .name(name)
                 .replicas(1)
                 .roles(List.of(NodeRole.DATA))
-                .storage(new Storage("1Gi", null, null, null))
+                .storage(new Storage("1Gi", null, null, null, null))
                 .build();
     }
 

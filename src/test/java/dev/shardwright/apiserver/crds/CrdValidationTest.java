@@ -337,6 +337,18 @@ class CrdValidationTest {
                         "placement: {zoneKey: 'my zone'}",
                         "placement.zoneKey must be the key of a node label"),
                 refusal(
+                        "a client without a selector or an address",
+                        "networkPolicy: {httpFrom: [{}]}",
+                        "an entry needs podSelector, namespaceSelector or both"),
+                refusal(
+                        "clients for a policy that is disabled",
+                        "networkPolicy: {disabled: true, httpFrom: []}",
+                        "httpFrom has no effect with disabled: true"),
+                refusal(
+                        "a label of the operator for a Service",
+                        "http: {service: {labels: {shardwright.dev/cluster: other}}}",
+                        "service.labels: the operator sets"),
+                refusal(
                         "max_map_count below the kernel's default",
                         "kernel: {maxMapCount: {value: 1000}}",
                         "spec.kernel.maxMapCount.value in body should be greater than or equal to 65530"),

@@ -132,7 +132,7 @@ class PlanExecutorTest {
     private List<NetworkPolicyIngressRule> ingress(String kindOfOwner, boolean isDisabled) {
         ElasticCluster cluster = scene.wanted();
         cluster.setSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
-                .networkPolicy(new NetworkPolicySpec(isDisabled))
+                .networkPolicy(new NetworkPolicySpec(isDisabled, null))
                 .build());
         cluster.getMetadata()
                 .setOwnerReferences(List.of(new OwnerReferenceBuilder()

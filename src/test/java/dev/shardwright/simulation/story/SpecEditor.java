@@ -136,6 +136,7 @@ record SpecEditor(ElasticClusterSpec spec) {
                         now + more + "Gi",
                         p.storage().storageClassName(),
                         p.storage().replaceLostVolumeAfter(),
+                        null,
                         null))
                 .build();
     }

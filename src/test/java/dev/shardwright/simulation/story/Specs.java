@@ -45,7 +45,7 @@ public final class Specs {
         return new SpecEditor(spec)
                 .pools(spec.nodePools().stream()
                         .map(p -> NodePoolBuilder.builder(p)
-                                .storage(new Storage(p.storage().size(), null, after, null))
+                                .storage(new Storage(p.storage().size(), null, after, null, null))
                                 .build())
                         .toList());
     }
@@ -146,7 +146,7 @@ public final class Specs {
                 .name(name)
                 .replicas(replicas)
                 .roles(roles)
-                .storage(new Storage("1Gi", null, null, null))
+                .storage(new Storage("1Gi", null, null, null, null))
                 .config(Map.of())
                 .podTemplate(Map.of())
                 .build();

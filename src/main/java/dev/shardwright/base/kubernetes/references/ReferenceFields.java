@@ -67,7 +67,7 @@ public final class ReferenceFields {
                             .with(AUTHORITIES, "http.tls.clientCAs.", "transport.trustedCAs.")
                             .with(REPOSITORY_REF, "restoreFrom.")
                             .with(STORAGE, "nodePools.storage.")
-                            .with(POD_SPEC, "nodePools.podTemplate.spec.")),
+                            .with(POD_SPEC, "podTemplate.spec.", "nodePools.podTemplate.spec.")),
             Map.entry(
                     "Kibana",
                     new ReferenceFields()
