@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Snapshots and restores that have run for two days hold changes while they advance. */
 class SnapshotProgressRuleTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final SnapshotActivity UNCHANGED = snapshot("backups", "long", 3, 100, 7);
     private static final int TWELVE_HOURS = 720;
 
@@ -163,11 +164,10 @@ class SnapshotProgressRuleTest {
 
     private Plan plan(Scene scene) {
         ElasticCluster cluster = scene.wanted();
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode status = json.valueToTree(cluster.getStatus());
+        ObjectNode status = JSON.valueToTree(cluster.getStatus());
         status.put("snapshotsRunningSince", NOW.minus(Duration.ofDays(2)).toString())
                 .putPOJO("snapshotProgress", List.of(stored));
-        cluster.setStatus(json.convertValue(status, ElasticClusterStatus.class));
+        cluster.setStatus(JSON.convertValue(status, ElasticClusterStatus.class));
         return Planner.plan(cluster, scene.observe(), NOW);
     }
 }

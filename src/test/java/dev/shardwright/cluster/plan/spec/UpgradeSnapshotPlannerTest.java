@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UpgradeSnapshotPlannerTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OLD = "8.19.4";
     private static final String NEW = "8.19.21";
     private static final String REQUIRED = "update: {snapshotBeforeUpgrade: true}";
@@ -803,10 +804,9 @@ class UpgradeSnapshotPlannerTest {
     private Plan reconcile(Scene scene) {
         ElasticCluster cluster = scene.wanted();
         if (status != null) {
-            ObjectMapper json = new ObjectMapper();
-            ObjectNode stored = json.valueToTree(cluster.getStatus());
+            ObjectNode stored = JSON.valueToTree(cluster.getStatus());
             stored.putPOJO("snapshotProgress", progress);
-            cluster.setStatus(json.convertValue(stored.putPOJO("upgradeSnapshot", status), ElasticClusterStatus.class));
+            cluster.setStatus(JSON.convertValue(stored.putPOJO("upgradeSnapshot", status), ElasticClusterStatus.class));
         }
         Plan plan = Planner.plan(
                 cluster,
