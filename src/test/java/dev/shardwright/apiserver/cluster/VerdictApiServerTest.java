@@ -1,5 +1,7 @@
 package dev.shardwright.apiserver.cluster;
 
+import org.junit.jupiter.api.Tag;
+import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticClusterStatus;
@@ -28,7 +30,7 @@ class VerdictApiServerTest extends OperatorTest {
         assertThat(verdict.command()).isEqualTo("kubectl shardwright why essched/nightly -n " + namespace);
         awaitVerdict("other", State.Working);
 
-        settle();
+        awaitSmallChanges("es", "other");
         stop();
         long mark = server.auditLog().mark();
         startOperator();
@@ -39,6 +41,7 @@ class VerdictApiServerTest extends OperatorTest {
         awaitVerdict("es", State.Working);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aDeletedResourceLeavesTheVerdict() {
         create("es", SMALL);
@@ -55,6 +58,7 @@ class VerdictApiServerTest extends OperatorTest {
         awaitVerdict("es", State.Working);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aScheduleWithoutItsRepositoryCountsForTheClustersOfItsNamespace() {
         create("es", SMALL);
@@ -70,6 +74,7 @@ class VerdictApiServerTest extends OperatorTest {
         awaitVerdict("other", State.Working);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aSpecThatCannotBeReadReplacesTheVerdict() {
         create("es", SMALL);
@@ -79,6 +84,19 @@ class VerdictApiServerTest extends OperatorTest {
                 [{"op": "add", "path": "/spec/nodePools/0/podTemplate", "value": {"spec": {"containers": 5}}}]""");
 
         awaitVerdict("es", State.NeedsAction);
+    }
+
+    /**
+     * Lets the operator write what it holds back. A small change of a status waits for ten seconds, which is longer than
+     * {@link #settle} does, and the next operator would write it at once.
+     */
+    private void awaitSmallChanges(String... clusters) {
+        settle();
+        clock.set(clock.instant().plusSeconds(10));
+        for (String cluster : clusters) {
+            touch(statefulSet(cluster + "-data"), 1);
+        }
+        settle();
     }
 
     private Verdict awaitVerdict(String cluster, State state, String... problems) {
