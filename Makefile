@@ -31,11 +31,12 @@ test-full: ## Runs make test with all stories, all cases of each matrix, and the
 	@dev/with-test-tools make --no-print-directory test-here WITHOUT='$(WITHOUT)' FULL=true
 
 # The tests run for long enough to gain from the optimizing compiler, which argLine in pom.xml turns off.
+# With a larger first heap, garbage is collected less often.
 .PHONY: test-here
 test-here: kube browser elasticsearch
 	@dev/timed compile $(MVN) test-compile
 	@dev/timed tests dev/maven surefire:test -DexcludedGroups=$(or $(WITHOUT),none)$(if $(FULL), -Dtests.all=true,$(COMMA)full) \
-	  -DargLine=-XX:+UseSerialGC -Dtest.times=target/times/classes.txt
+	  -DargLine='-XX:+UseSerialGC -Xms1536m' -Dtest.times=target/times/classes.txt
 	@. dev/versions && TESTS=KubernetesVersionTest dev/timed "oldest API server" dev/test-kubernetes $${EARLIER_KUBERNETES%% *}
 	@head -11 target/times/classes.txt
 
@@ -81,7 +82,7 @@ e2e: jar ## Runs the most important end-to-end tests on real pods
 
 .PHONY: e2e-short
 e2e-short: jar ## Runs the part of make e2e that covers the main job: a first apply, scaling, a recovery and a migration
-	@IMAGE=$(IMAGE) JAR=$(JAR) dev/timed e2e dev/e2e -De2e.excludedGroups=full,ratios -Dtest=FirstApplyTest,ScalingTest,GeneratedRecoveryTest,MigrationTest
+	@IMAGE=$(IMAGE) JAR=$(JAR) E2E_FIRST_IMAGES=s3proxy dev/timed e2e dev/e2e -De2e.excludedGroups=full,ratios -Dtest=FirstApplyTest,ScalingTest,GeneratedRecoveryTest,MigrationTest
 
 .PHONY: e2e-full
 e2e-full: jar ## Runs all end-to-end tests, or some of them: make e2e-full TESTS='**/e2e/backup/*Test'. On your own Kubernetes: CLUSTER=existing

@@ -87,8 +87,10 @@ test_images() {
   local image
   [ "$CLUSTER" = local ] || return 0
   step "building images for tests"
-  for image in s3proxy opensearch; do "$DEV/images/build" "$image" >/dev/null; done
-  "$DEV/images/build" kibana "${ELASTICSEARCH_VERSIONS%% *}" >/dev/null
+  for image in ${E2E_FIRST_IMAGES:-s3proxy opensearch kibana}; do
+    # Only the image of Kibana uses the version.
+    "$DEV/images/build" "$image" "${ELASTICSEARCH_VERSIONS%% *}" >/dev/null
+  done
 }
 
 # The argument is the folder to install from. The default is the folder that the README names.
