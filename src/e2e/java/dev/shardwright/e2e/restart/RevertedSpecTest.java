@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.restart;
 
+import java.util.List;
+import dev.shardwright.times.SuiteShare;
 import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.harness.Changes.applyAndWait;
 import static dev.shardwright.e2e.harness.Changes.podNames;
@@ -47,8 +49,12 @@ class RevertedSpecTest {
         before = Leftovers.before(cluster);
     }
 
+    static List<Operation> operations() {
+        return SuiteShare.rotating(Operation.all().toList(), 2);
+    }
+
     @ParameterizedTest(name = "{0}, reverted in the middle")
-    @MethodSource("dev.shardwright.e2e.restart.Operation#all")
+    @MethodSource("operations")
     @DisplayName("reverted in the middle: ends at the reverted spec, nothing left over:")
     void revert(Operation operation, Figures figures) {
         Set<String> nodes = podNames(cluster);

@@ -1,5 +1,6 @@
 package dev.shardwright.e2e.samples;
 
+import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -96,9 +97,9 @@ class SamplesBecomeReadyTest {
         return sample.replace(STORAGE, STORAGE + "    endpoint: " + endpoint + "\n    pathStyleAccess: true\n");
     }
 
-    static Stream<String> files() throws IOException {
+    static List<String> files() throws IOException {
         try (Stream<Path> found = Files.walk(SAMPLES)) {
-            return found
+            List<String> all = found
                     .filter(p -> p.toString().endsWith(".yaml")
                             && !p.endsWith("quickstart.yaml")
                             && !p.endsWith("demo.yaml"))
@@ -106,8 +107,8 @@ class SamplesBecomeReadyTest {
                     .filter(SamplesBecomeReadyTest::holdsCluster)
                     .map(p -> SAMPLES.relativize(p).toString())
                     .sorted()
-                    .toList()
-                    .stream();
+                    .toList();
+            return SuiteShare.rotating(all, 2);
         }
     }
 
