@@ -3,6 +3,7 @@ package dev.shardwright.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the features of {@link ApiServer} that other tests rely on. */
@@ -97,6 +99,7 @@ class ApiServerTest {
                         "NAME +READY +HEALTH +NODES +VERSION +STATE +AGE +UUID +RECOVERY +SNAPSHOT +SNAPSHOT AGE +MISSING +OVERDUE AT +WAITING FOR +CAUSE\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void hasAddressesForTheServicesOfAllTests() {
         String namespace = server.newNamespace();

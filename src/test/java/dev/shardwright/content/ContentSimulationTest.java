@@ -64,7 +64,7 @@ public class ContentSimulationTest {
             int request = 1;
             for (ContentWorld world = new ContentWorld(FIRST);
                     killAt(world, request, how);
-                    world = new ContentWorld(FIRST), request++) {
+                    world = new ContentWorld(FIRST), request += SuiteShare.step(3)) {
                 boolean wasCreated = world.content.indices.containsKey(INDEX);
                 world.content.deleteIndex(INDEX);
                 (losesStatus ? world.comeBack() : world).edit(next).settle();
@@ -83,7 +83,7 @@ public class ContentSimulationTest {
     @Test
     void killedAtEachRequestOfAChangeItLosesNoRemoval() {
         String expected = undisturbed(SECOND);
-        for (int request = 1; ; request++) {
+        for (int request = 1; ; request += SuiteShare.step(3)) {
             ContentWorld world = new ContentWorld(FIRST);
             world.settle();
             if (!killAt(world.edit(SECOND), request, RequestOutcome.KilledAfter)) {
@@ -99,7 +99,7 @@ public class ContentSimulationTest {
     @ParameterizedTest
     @CsvSource({"KilledBefore, {}", "KilledAfter, {}", "KilledAfter, {is_write_index: true}"})
     void killedAtEachRequestItStillMovesTheAliasOfAnAdoptedIndex(RequestOutcome how, String options) {
-        for (int request = 1; ; request++) {
+        for (int request = 1; ; request += SuiteShare.step(3)) {
             ContentWorld world =
                     new ContentWorld("existing: Adopt\nindices: {goods-1: {aliases: {goods: %s}}}".formatted(options));
             world.content.indices.put("goods-1", new FakeContent.Index());

@@ -47,7 +47,7 @@ class LifecycleDisturbanceTest {
     void nothingIsDoneTwiceAndNothingIsSkipped(RequestOutcome outcome) {
         int last = Integer.MAX_VALUE;
         for (int requestNumber = 1; requestNumber <= last; requestNumber++) {
-            if (!SuiteShare.has(requestNumber + 3 * SuiteShare.number(outcome), 13)) {
+            if (!SuiteShare.has(requestNumber + 3 * SuiteShare.number(outcome), 29)) {
                 continue;
             }
             LifecycleWorld world = world();

@@ -19,6 +19,7 @@ import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
 import dev.shardwright.migration.documents.order.CopyReport.State;
 import dev.shardwright.migration.documents.resources.CopyJob;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -207,7 +208,7 @@ class WriteBlockLimitTest {
     @ParameterizedTest
     @CsvSource({"goods, LostBefore", "goods-1, LostAfter"})
     void anyRequestOfTheBlockCanHang(String alias, RequestOutcome outcome) {
-        for (int number = 1; ; number++) {
+        for (int number = 1; ; number += SuiteShare.step(5)) {
             copy(1, alias);
             AtomicInteger left = new AtomicInteger(number);
             world.operator.outcomes = receiver ->

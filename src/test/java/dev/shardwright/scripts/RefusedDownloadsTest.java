@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.e2e.harness.versions.DevVersions;
 import dev.shardwright.scripts.ScriptRunner.Result;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -50,6 +52,7 @@ class RefusedDownloadsTest {
         registry.stop(0);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(ints = {403, 404})
     void realMaven(int answer) throws Exception {

@@ -32,7 +32,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 class DataTiersTest {
-    private static final int SEEDS = SuiteShare.of(10);
+    private static final int SEEDS = 10;
     private static final Map<String, String> MOUNTED =
             Map.of(Index.TIERS, "data_frozen", Index.IGNORES_WATERMARKS, "true");
 
@@ -58,7 +58,7 @@ class DataTiersTest {
                 }
             }
         }
-        return specs;
+        return SuiteShare.oneIn(8, specs);
     }
 
     @ParameterizedTest
@@ -129,6 +129,7 @@ class DataTiersTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void tierIsRemovedWhileTheOtherNodesAreRestarted() {
         succeeds(WITH_WARM, d -> {
@@ -137,6 +138,7 @@ class DataTiersTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {WITH_WARM, HOT})
     void operatorWithoutMemoryAndStatusEndsOrRevertsTheRemovalOfATier(String pools) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import java.time.Instant;
@@ -76,6 +77,7 @@ class MinReadyStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void revertOfACompleteChangeDoesNotWaitButItsRepetitionDoes() {
         story(d -> {
@@ -90,6 +92,7 @@ class MinReadyStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void poolWithoutTheChangeDoesNotDelayIt() {
         ScriptRunner.succeeds(
@@ -98,6 +101,7 @@ class MinReadyStoriesTest {
                 d -> appliesWithoutWait(d, FIRST.replace("[master],", "[master], config: {node.attr.a: b},")));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void upgradeWaitsBetweenGroupsZonesAndPools() {
         String first = spec(

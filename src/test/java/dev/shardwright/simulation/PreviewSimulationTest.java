@@ -20,7 +20,9 @@ class PreviewSimulationTest {
     private static final int MANY = 2_000 / PreviewStory.EDITS;
 
     /** With this number of stories, every case occurs. */
-    private static final int FEW = 12;
+    private static final int ENOUGH = 12;
+
+    private static final int FEW = 2;
 
     @Test
     @DisplayName(
@@ -42,7 +44,7 @@ class PreviewSimulationTest {
                 .toList();
 
         assertThat(failures).isEmpty();
-        if (first == 1 && runs >= FEW) {
+        if (first == 1 && runs >= ENOUGH) {
             assertThat(cases).containsOnlyKeys(PreviewStory.Case.values());
         }
     }

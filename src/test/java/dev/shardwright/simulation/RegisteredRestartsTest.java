@@ -6,7 +6,6 @@ import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import dev.shardwright.simulation.elasticsearch.Registrations;
 import dev.shardwright.simulation.kubernetes.PodStatuses;
-import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(NoOperatorLog.class)
 @Tag("simulation")
 class RegisteredRestartsTest {
-    private static final int SEEDS = SuiteShare.of(20);
+    private static final int SEEDS = 20;
     private static final String ONE = "master+data: 1";
     private static final String THREE = "master+data: 3";
     private static final String RESTART = "update: {restartTrigger: now}";

@@ -10,6 +10,7 @@ import dev.shardwright.simulation.incident.FaultInjector;
 import dev.shardwright.simulation.operator.ReconciliationFactory;
 import dev.shardwright.simulation.operator.SimResource;
 import dev.shardwright.simulation.story.User;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -47,7 +48,7 @@ final class ScriptRunner {
         return run(story.first(), story.script(), seed, factory, traced);
     }
 
-    /** Runs a script with several seeds, on a cluster that has the node shutdown API and the built-in indices. */
+    /** Runs a script with a share of the seeds, on a cluster that has the node shutdown API and the built-in indices. */
     static void succeeds(String first, int seeds, Consumer<ScriptRunner> script) {
         Consumer<ScriptRunner> start = d -> {
             d.world.api().offerShutdowns();
@@ -55,7 +56,7 @@ final class ScriptRunner {
             BuiltInIndices.create(d.world, false);
             d.advance(30_000);
         };
-        for (int seed = 1; seed <= seeds; seed++) {
+        for (int seed = 1; seed <= SuiteShare.of(seeds); seed++) {
             Optional<Throwable> failure = run(first, start.andThen(script), seed, ReconciliationFactory.REAL, false)
                     .failure();
             if (failure.isPresent()) {

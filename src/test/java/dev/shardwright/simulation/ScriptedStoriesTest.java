@@ -44,6 +44,7 @@ class ScriptedStoriesTest {
         succeeds(story);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "{0}")
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "HELPER_.*")
     @DisplayName("a broken sidecar container: a corrected spec rolls out, one node at a time")
@@ -64,12 +65,14 @@ class ScriptedStoriesTest {
         succeeds(ScriptedStory.OLDER_MASTERS_CRASH);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("pools with replicas: 0 are drained, and keep their StatefulSets")
     void emptyPools() {
         succeeds(ScriptedStory.POOLS_EMPTIED);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("labels of all objects change without a restart, also while nodes are restarted or removed")
     void labelsChange() {
@@ -83,6 +86,7 @@ class ScriptedStoriesTest {
     }
 
     /** This rule is not a NodeRule. For that reason, mutation-seeds.txt has no line for it. */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a guarantee breaks if pods without a StatefulSet are not counted")
     void orphanedPodsHaveToBeCounted() {

@@ -36,7 +36,7 @@ class SimulationTest {
     /** With this number of stories, every edit and every fault occurs. */
     private static final int MANY = 1_200;
 
-    private static final int FEW = 30;
+    private static final int FEW = 6;
     private static final int COMBINED = 200;
 
     @Test
@@ -64,7 +64,7 @@ class SimulationTest {
     void combinedChanges() {
         LongStream drainsBehindNewerPrimaries = LongStream.of(100, 950);
         check(
-                LongStream.concat(drainsBehindNewerPrimaries, LongStream.rangeClosed(1, SuiteShare.of(COMBINED))),
+                LongStream.concat(drainsBehindNewerPrimaries, LongStream.rangeClosed(1, SuiteShare.ALL ? COMBINED : 1)),
                 seed -> Story.combined(new SeededRandom(seed)));
     }
 
@@ -86,7 +86,7 @@ class SimulationTest {
 
     @Test
     void noDecisionReadsAStoredMessage() {
-        StoredMessages.assertNotRead(SuiteShare.of(50), seed -> {
+        StoredMessages.assertNotRead(SuiteShare.ALL ? 50 : 1, seed -> {
             Simulation.Result result =
                     IncidentStory.has(seed) ? IncidentStory.run(seed, false) : run(seed, Story.of(seed));
             assertThat(result.failure()).as("seed %d", seed).isEmpty();

@@ -7,6 +7,7 @@ import dev.shardwright.api.TrialStatus;
 import dev.shardwright.cluster.trial.resources.TrialPod;
 import dev.shardwright.fakes.StoredMessages;
 import dev.shardwright.simulation.kubernetes.TrialKubelet;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -109,6 +110,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restartTriggerAloneGetsNoTrialPod() {
         story(d -> {
@@ -203,6 +205,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void newPoolsAreRefusedIfNoExistingOneCanTryTheirImage() {
         story(d -> {
@@ -218,6 +221,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void newPoolOfAHibernatedClusterGetsNoImageOfUnknownVersion() {
         story(d -> {
@@ -231,6 +235,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void newClusterAndItsLaterPoolsNeedNoTrialOfItsImage() {
         ScriptRunner.succeeds(spec(POOLS, OWN_IMAGE, "update: {trial: Auto}"), 3, d -> {
@@ -240,6 +245,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void nodeThatIsDownGetsACorrectedImageWithTheAdvisedTag() {
         String pool = "master+data: 1";
@@ -259,6 +265,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void trialOfOnePoolShowsTheVersionOfTheImageForAll() {
         story(d -> {
@@ -269,6 +276,7 @@ class TrialStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clusterWakesAsItWasIfItGotAnImageOfUnknownVersionMeanwhile() {
         story(d -> {
@@ -326,6 +334,7 @@ class TrialStoriesTest {
                 () -> ScriptRunner.succeeds(spec(POOLS, config.formatted(1), "update: {trial: Auto}"), 3, script));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void pauseEndsATrial() {
         story(d -> {

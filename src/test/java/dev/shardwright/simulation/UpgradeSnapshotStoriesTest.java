@@ -12,6 +12,7 @@ import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.UpgradeFixtures;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.trial.resources.TrialPod;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -62,6 +63,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void statefulSetThatIsDeletedBeforeItsTrialComesBackAfterTheSnapshot() {
         story(d -> {
@@ -87,6 +89,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void longSnapshotNeedsNoUser() {
         story(d -> {
@@ -105,6 +108,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void snapshotThatStandsStillIsFoundAlthoughTheOperatorRestarts() {
         story(d -> {
@@ -127,6 +131,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {REQUIRED, NOT_SET})
     void snapshotIsRepeatedAfterFailuresAndAfterItsDeletion(String update) {
@@ -146,6 +151,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void upgradeThatIsRevertedAndRepeatedGetsANewSnapshot() {
         story(d -> {
@@ -164,6 +170,7 @@ class UpgradeSnapshotStoriesTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {REQUIRED, NOT_SET})
     void hibernatedClusterWakesWithItsOldVersion(String update) {

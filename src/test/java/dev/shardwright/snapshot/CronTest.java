@@ -2,6 +2,7 @@ package dev.shardwright.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -139,7 +140,7 @@ class CronTest {
                 "2026-04-04T15:00:00Z",
                 "2018-11-04T02:00:00Z",
                 "2028-02-28T22:00:00Z");
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < SuiteShare.of(400); i++) {
             Fields fields = Fields.random(random);
             ZoneId zone = ZoneId.of(zones.get(random.nextInt(zones.size())));
             Instant from = Instant.parse(near.get(random.nextInt(near.size())))

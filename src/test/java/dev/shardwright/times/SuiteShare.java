@@ -34,6 +34,14 @@ public final class SuiteShare {
         return number % step(oneIn) == 0;
     }
 
+    /** Returns the cases that run, if a share has one in so many. It always has the first. */
+    public static <T> List<T> oneIn(int oneIn, List<T> cases) {
+        return IntStream.range(0, cases.size())
+                .filter(number -> has(number, oneIn))
+                .mapToObj(cases::get)
+                .toList();
+    }
+
     /**
      * Returns one of so many parts of a matrix on pods. {@code make verify} chooses the part with the variable ROTATION,
      * which grows with each commit. Without it, this returns all cases.

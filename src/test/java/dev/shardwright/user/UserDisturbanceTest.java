@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.fakes.StoredMessages;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +26,9 @@ class UserDisturbanceTest {
         int points = story(type, laterType, -1);
         assertThat(points).isGreaterThan(30);
 
-        IntStream.range(0, points).forEach(point -> story(type, laterType, point));
+        IntStream.range(0, points)
+                .filter(point -> SuiteShare.has(point, 7))
+                .forEach(point -> story(type, laterType, point));
     }
 
     @ParameterizedTest
@@ -34,7 +37,7 @@ class UserDisturbanceTest {
         int points = recovery(type, -1);
 
         assertThat(points).isGreaterThan(10);
-        IntStream.range(0, points).forEach(point -> recovery(type, point));
+        IntStream.range(0, points).filter(point -> SuiteShare.has(point, 7)).forEach(point -> recovery(type, point));
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.shardwright.e2e.restart;
 
-import java.util.List;
-import dev.shardwright.times.SuiteShare;
 import static dev.shardwright.e2e.harness.Changes.EVERY_NODE;
 import static dev.shardwright.e2e.harness.Changes.applyAndWait;
 import static dev.shardwright.e2e.harness.Changes.podNames;
@@ -18,9 +16,11 @@ import dev.shardwright.e2e.harness.clients.WrittenIndex;
 import dev.shardwright.e2e.harness.observe.ChangeMonitor;
 import dev.shardwright.e2e.harness.run.Figures;
 import dev.shardwright.e2e.harness.run.Leftovers;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

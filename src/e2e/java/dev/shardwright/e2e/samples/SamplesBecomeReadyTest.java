@@ -1,6 +1,5 @@
 package dev.shardwright.e2e.samples;
 
-import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.e2e.harness.Cluster;
@@ -10,6 +9,7 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.external.S3Server;
 import dev.shardwright.e2e.harness.external.TokenService;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,8 +99,7 @@ class SamplesBecomeReadyTest {
 
     static List<String> files() throws IOException {
         try (Stream<Path> found = Files.walk(SAMPLES)) {
-            List<String> all = found
-                    .filter(p -> p.toString().endsWith(".yaml")
+            List<String> all = found.filter(p -> p.toString().endsWith(".yaml")
                             && !p.endsWith("quickstart.yaml")
                             && !p.endsWith("demo.yaml"))
                     .filter(p -> Files.notExists(p.resolveSibling("kustomization.yaml")))

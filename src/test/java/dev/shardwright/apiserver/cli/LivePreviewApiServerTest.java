@@ -18,6 +18,7 @@ import dev.shardwright.cli.preview.check.Previewer;
 import dev.shardwright.cli.preview.live.LiveCluster;
 import dev.shardwright.cli.preview.schema.Kinds;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +113,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(live("es").getMetadata().getGeneration()).hasToString(version);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void judgesAChangeTogetherWithResourcesThatAreNotInTheFiles() {
         String content = "---\n{apiVersion: shardwright.dev/v1alpha1, kind: ClusterContent, metadata: {name: %s},"
@@ -126,6 +129,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .hasSize(1);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"Kibana, ''", "ElasticUser, 'roles: [viewer],'", "SnapshotRepository, 'fs: {location: /backups},'"})
     void aNewResourceWithoutItsClusterIsNotJudged(String kind, String fields) {
@@ -144,6 +148,7 @@ class LivePreviewApiServerTest extends OperatorTest {
     }
 
     /** The real apply that follows is the judge. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "apply, apply, true",
@@ -169,6 +174,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(report.notes()).anyMatch(note -> note.contains("spec.update.restartTrigger"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void removesTheFieldsThatHelmHasSet() {
         kubectl("create --field-manager=helm", CLUSTER + SETTING);
@@ -177,6 +183,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(nodes(only(preview(CLUSTER)))).containsExactly("RESTART es-all-0");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void namesWhatAPausedClusterHasLeftUndone() {
         run(CLUSTER);
@@ -202,6 +209,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(report.pools()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void sendsADryRunForEachKindInTheSamples() throws IOException {
         List<Manifest> manifests = new ArrayList<>();
@@ -235,6 +243,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                         .toList());
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aMissingNamespaceIsAProblemUnlessTheFilesHaveIt() {
         String elsewhere = CLUSTER.replace("{name: es}", "{name: es, namespace: not-created}");
@@ -250,6 +259,7 @@ class LivePreviewApiServerTest extends OperatorTest {
     }
 
     /** All tests share the CRDs, so the manifest has the newer field. */
+    @Tag(SuiteShare.FULL)
     @Test
     void saysThatACrdIsOlderThanTheCommand() {
         ResourceReport report = only(preview(CLUSTER + "  fieldOfTomorrow: true\n"));
@@ -257,6 +267,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(messages(report)).singleElement().asString().contains("fieldOfTomorrow", "CRD is older");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aMissingSecretIsAProblemUnlessTheFilesProvideIt() {
         String sealed = "---\napiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\nmetadata: {name: keys}\n";
@@ -276,6 +287,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .contains("spec.s3.credentials.secretName: there is no Secret s3");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -316,6 +328,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(report.toString()).doesNotContain(PASSWORD, "the-first-password", ManifestSecret.encoded(PASSWORD));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aNewRepositoryRestartsItsClusterForItsKeys() {
         secret("s3", Map.of("access_key", "AKIAEXAMPLE", "secret_key", PASSWORD));
@@ -327,6 +340,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(reports).flatMap(LivePreviewApiServerTest::nodes).containsExactly("RESTART es-all-0");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aNewVersionOfAClusterRestartsTheKibanaThatFollowsIt() {
         run(CLUSTER + """
@@ -345,6 +359,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .containsExactly(PoolChange.Action.RESTART);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aQuotaCountsOnlyWhatARestartNeedsInAddition() {
         run(CLUSTER);
@@ -380,6 +395,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .contains("needs 4Gi more");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void reportsPodsThatAdmissionRefuses() {
         kubectl("apply", """
@@ -395,6 +411,7 @@ class LivePreviewApiServerTest extends OperatorTest {
                 .contains("spec.nodePools[all]: Kubernetes refuses its pods", "maximum memory usage"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void reportsAVolumeClaimOfSomethingElse() {
         keepClaim("data-es-all-0", Map.of());
@@ -402,6 +419,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(messages(only(preview(CLUSTER)))).singleElement().asString().startsWith("NameTaken");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withTheRoleViewItComparesTheFileWithThePodsAndSaysSo() {
         run(CLUSTER + SECURE + KEYS.formatted(PASSWORD));
@@ -419,6 +437,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(causes(changed)).singleElement().asString().contains("thread_pool.write.queue_size");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutTheRightToSecretsOtherSecureSettingsCountAsARestart() {
         run(CLUSTER + SECURE + KEYS.formatted(PASSWORD));
@@ -435,6 +454,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(newContent.change()).isEqualTo(Change.UNKNOWN);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withTheRoleEditAndOurResourcesEverythingIsChecked() {
         run(CLUSTER + SECURE + KEYS.formatted(PASSWORD));
@@ -446,6 +466,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         assertThat(report.unchecked()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutTheRightToPodsItComparesTheSpecs() {
         run(CLUSTER);

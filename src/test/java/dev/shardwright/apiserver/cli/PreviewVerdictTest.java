@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The preview without a cluster refuses exactly the resources and changes that the API server refuses. */
@@ -79,6 +80,7 @@ class PreviewVerdictTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void urls() {
         for (String url : List.of(
@@ -114,6 +116,7 @@ class PreviewVerdictTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void rangesOfAddressesAndDurations() {
         for (String range : List.of(

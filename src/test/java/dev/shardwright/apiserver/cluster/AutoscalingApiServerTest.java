@@ -7,7 +7,9 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator stores autoscaled sizes in the status. They survive a restart, and the spec is never written. */
@@ -62,6 +64,7 @@ class AutoscalingApiServerTest extends OperatorTest {
         assertThat(live("es").getSpec().pool("data").orElseThrow().replicas()).isEqualTo(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void furtherReconcilesWriteNothingWhenTheSizeIsUnchanged() {
         create("es", SPEC);

@@ -19,6 +19,7 @@ import dev.shardwright.base.kubernetes.apply.ClientKubernetesApi;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.actions.SecureSettingsLoader;
 import dev.shardwright.cluster.resources.revision.SecureSettingsChange;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -43,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the operator writes when a cluster changes. The test simulates the Kubernetes controllers. */
@@ -51,6 +53,7 @@ class ChangesApiServerTest extends OperatorTest {
     private static final String EXTRA = "- {name: extra, replicas: 2, roles: [data], storage: {size: 1Gi}}\n";
     private static final String STORAGE_CLASS = "changes-that-grows";
 
+    @Tag(SuiteShare.FULL)
     @Test
     void poolThatIsDroppedBeforeItEverRanIsScaledToZeroAndDeleted() {
         create("es", SMALL + EXTRA);
@@ -96,6 +99,7 @@ class ChangesApiServerTest extends OperatorTest {
     }
 
     /** Also with user Secrets and an expanded volume, a reconcile that has nothing to do writes nothing. */
+    @Tag(SuiteShare.FULL)
     @Test
     void furtherReconcilesWriteNothingWithUserSecretsAndExpandedVolumes() {
         secret("keys", Map.of("s3.client.default.access_key", "a"));
@@ -145,6 +149,7 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(uid("es-data")).as("the same StatefulSet").isEqualTo(template);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void failedResizeIsReportedAndTakenBack() {
         String sized = SMALL.replace("roles: [data], storage: {size: 1Gi}", "roles: [data], storage: {size: %s}");
@@ -162,6 +167,7 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(requested("data", 0)).isEqualTo(new Quantity("100Ti"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void markThatABackupToolHasRestoredIsRemoved() {
         String mark = "shardwright.dev/found-empty";
@@ -178,6 +184,7 @@ class ChangesApiServerTest extends OperatorTest {
         settle();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void eventsOfAPodAreQuoted() {
         create("es", SMALL);
@@ -190,6 +197,7 @@ class ChangesApiServerTest extends OperatorTest {
                 .doesNotContain("BackOff"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void emptyStorageClassNameMeansNoClass() {
         create(
@@ -229,6 +237,7 @@ class ChangesApiServerTest extends OperatorTest {
     }
 
     /** A recreated pod loads the mounted settings itself. It must not get the annotation meant for the old pod. */
+    @Tag(SuiteShare.FULL)
     @Test
     void loadedSecureSettingsAnnotationIsSetOnlyOnThePodWithTheSameUid() {
         Pod pod = client.resource(new PodBuilder()
@@ -274,6 +283,7 @@ class ChangesApiServerTest extends OperatorTest {
         assertThat(client.resource(pod).get().getMetadata().getAnnotations()).containsEntry("of", "another");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void changedUserSecretsAreCopiedToTheMountedSecrets() {
         secret("keys", Map.of("one.key", "a"));

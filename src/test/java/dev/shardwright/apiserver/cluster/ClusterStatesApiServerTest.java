@@ -8,6 +8,7 @@ import dev.shardwright.apiserver.FakeSearch;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.argocd.Kstatus;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind in each state of its cluster. The expected values follow the rule in docs/waits.md. */
 class ClusterStatesApiServerTest extends OperatorTest {
@@ -92,8 +94,12 @@ class ClusterStatesApiServerTest extends OperatorTest {
         target.close();
     }
 
+    static List<State> states() {
+        return SuiteShare.oneIn(7, List.of(State.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("states")
     void everyKindReportsTheStateAsDocumented(State state) throws IOException {
         Map<String, Row> table = table(state);
         assertThat(table.keySet()).isEqualTo(state.kinds());

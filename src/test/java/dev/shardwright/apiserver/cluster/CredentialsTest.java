@@ -13,6 +13,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -30,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -193,6 +195,7 @@ class CredentialsTest extends OperatorTest {
                 .forEach(name -> assertThat(ready(name).getMessage()).doesNotContain(PASSWORD, "other.example"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("no password is sent after the Secret or the resource changes to another address")
     void changesAreCheckedAgain() {

@@ -6,6 +6,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +56,7 @@ class LostLabelsTest extends OperatorTest {
     }
 
     /** The operator writes none of these objects if it does not see them. */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("labels of the certificate authorities and of a pool that is being removed are restored")
     void objectsThatAreNotWritten() {
@@ -65,6 +68,7 @@ class LostLabelsTest extends OperatorTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the label of a Kibana is removed from an object of a cluster")
     void labelOfAKibana() {
@@ -73,6 +77,7 @@ class LostLabelsTest extends OperatorTest {
         awaitLabels(secret);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a claim with the data of another cluster keeps its labels, and a paused cluster is not changed")
     void noRepair() {

@@ -8,10 +8,12 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.security.realm.PasswordHash;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who owns and changes the Secrets with the password of elastic, and when the operator has its role for content. */
@@ -57,6 +59,7 @@ class OwnCredentialsApiServerTest extends OperatorTest {
         patiently().until(() -> accepts("rotated"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void generatedSecretIsEmptiedFilledAgainAndGivenToTheUser() {
         create("es", SMALL);
@@ -86,6 +89,7 @@ class OwnCredentialsApiServerTest extends OperatorTest {
         assertThat(accepts(generated)).isTrue();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void operatorHasItsRoleForContentOnlyWhileAResourceNeedsIt() {
         create("es", SMALL);

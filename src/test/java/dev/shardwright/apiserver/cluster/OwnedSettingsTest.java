@@ -11,6 +11,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests each way in which a user can override a setting that the operator owns, or a pod field that it relies on. */
@@ -112,6 +114,7 @@ class OwnedSettingsTest extends OperatorTest {
                 words);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("new cluster: the condition names the field and the fix, and nothing is created")
     void newCluster() {
@@ -161,6 +164,7 @@ class OwnedSettingsTest extends OperatorTest {
      * Release e168811 accepted the variable. The cluster keeps running, and a new pod on an empty volume must not use
      * the variable.
      */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("operator upgrade: new pods of a cluster with such a variable cannot form a second cluster")
     void earlierOperator() {
@@ -232,6 +236,7 @@ class OwnedSettingsTest extends OperatorTest {
      * The content of the ConfigMap is known only in the pod. The prepare container checks it before Elasticsearch
      * starts.
      */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("envFrom: accepted, checked in the pod, and cannot form a second cluster")
     void envFrom() {
@@ -251,6 +256,7 @@ class OwnedSettingsTest extends OperatorTest {
         assertThat(prepare.getEnv()).anyMatch(e -> e.getName().equals("OWNED_VARIABLES"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("http.tls.disabled changes only while no node runs, and hibernation is the way to do it")
     void tls() {

@@ -13,6 +13,7 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.resources.revision.PodInputs;
 import dev.shardwright.cluster.resources.revision.Revision;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -46,6 +47,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +79,7 @@ class OwnershipTest extends OperatorTest {
         server.awaitRight(ApiServer.user(namespace, OPERATOR), verb, kind, namespace);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a user who can write ConfigMaps cannot inject pod templates or scripts")
     void configMapSuppliesNoPods() {
@@ -208,6 +211,7 @@ class OwnershipTest extends OperatorTest {
         assertThat(statefulSet("other-data")).isNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a copy of one of our StatefulSets is neither scaled nor deleted")
     void copiedStatefulSetIsLeftAlone() {
@@ -240,6 +244,7 @@ class OwnershipTest extends OperatorTest {
      * Happens after kubectl delete --cascade=orphan and a new apply, or when a backup tool restores objects without
      * owner references.
      */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("orphaned objects are adopted when the user allows it, and keep their passwords and keys")
     void orphansAreAdoptedWhenTheUserAllowsIt() {
@@ -279,6 +284,7 @@ class OwnershipTest extends OperatorTest {
     }
 
     /** The operator finds objects by their labels, so it plans as if the object did not exist. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "{0}={1}")
     @CsvSource({Labels.MANAGED_BY + ",", Labels.CLUSTER + ",", Labels.CLUSTER + ",other"})
     @DisplayName("label of a Secret or a StatefulSet removed or changed: it is restored, and nothing else changes")
@@ -307,6 +313,7 @@ class OwnershipTest extends OperatorTest {
         assertThat(replicas("es-data")).isEqualTo(5);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("label of a StatefulSet changed while the operator runs: it is restored at once")
     void changedLabelCausesAReconcile() {
@@ -319,6 +326,7 @@ class OwnershipTest extends OperatorTest {
     }
 
     /** Its pods mount their files from ConfigMaps, and there is no ControllerRevision. */
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("cluster of an earlier operator: pod templates do not change, and ConfigMaps stay while in use")
     void clusterOfAnEarlierOperatorIsTakenOver() {
@@ -369,6 +377,7 @@ class OwnershipTest extends OperatorTest {
                 .noneMatch(v -> v.getConfigMap() != null);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a deleted ControllerRevision is recreated from the StatefulSet, whose template does not change")
     void deletedControllerRevisionIsRecreated() {
@@ -396,6 +405,7 @@ class OwnershipTest extends OperatorTest {
         assertThat(secret("es-elastic-user").getData()).containsEntry("password", "c3VtbWVyLTIwMjY=");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("config near the size limit is accepted, and a longer one is refused with the reason")
     void configHasALimit() {

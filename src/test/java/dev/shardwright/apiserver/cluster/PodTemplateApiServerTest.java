@@ -8,6 +8,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Manifests that people bring from other charts and operators. */
@@ -97,6 +99,7 @@ class PodTemplateApiServerTest extends OperatorTest {
         assertThat(template.getSpec().getSecurityContext().getRunAsNonRoot()).isTrue();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("plugins: an installer whose result would be lost is refused, spec.plugins installs them")
     void plugins() {
@@ -113,6 +116,7 @@ class PodTemplateApiServerTest extends OperatorTest {
                 .anyMatch(m -> m.getMountPath().equals("/usr/share/elasticsearch/plugins"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a ResourceQuota with limits.cpu accepts the pods")
     void quota() {
@@ -164,6 +168,7 @@ class PodTemplateApiServerTest extends OperatorTest {
         assertThat(client.resource(pod).create()).isNotNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("OpenShift: the platform sets user and volume group")
     void openShift() {
@@ -177,6 +182,7 @@ class PodTemplateApiServerTest extends OperatorTest {
                 .allMatch(c -> c.getSecurityContext().getRunAsUser() == null);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("an anti-affinity rule of the user and that of the operator stay two rules")
     void affinity() {
@@ -190,6 +196,7 @@ class PodTemplateApiServerTest extends OperatorTest {
                 .containsExactlyInAnyOrder(Labels.selector("es"), Map.of("app", "broker"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the same quantities in another notation restart nothing")
     void notation() {

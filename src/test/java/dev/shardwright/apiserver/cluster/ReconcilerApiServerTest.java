@@ -9,6 +9,7 @@ import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class ReconcilerApiServerTest extends OperatorTest {
     private static final String UUID = "q1w2e3r4t5y6u7i8o9p0a_";
 
+    @Tag(SuiteShare.FULL)
     @Test
     void replicaThatWaitsForTheLeaseHasNoMetrics() {
         assertThat(operator.metrics()).contains("shardwright_leader{} 1");
@@ -44,6 +47,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(operator.metrics()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void metricsFollowTheStatus() {
         create("es", SMALL);
@@ -140,6 +144,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         service("es-http", s -> s.getMetadata().setFinalizers(List.of()));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void fieldsOfTheOperatorAreRestored() {
         create("es", SMALL);
@@ -159,6 +164,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     /** Server-side apply cannot remove what another writer added. The status reports it, and a user must remove it. */
+    @Tag(SuiteShare.FULL)
     @Test
     void changedServicePortIsReported() {
         create("es", SMALL);
@@ -170,6 +176,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void labelThatFiltersTheCachesIsRestored() {
         create("es", SMALL);
@@ -218,6 +225,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     /** The operator does not change an object that has one of its names but that it does not own. */
+    @Tag(SuiteShare.FULL)
     @Test
     void foreignObjectIsLeftAloneAndReported() {
         Service foreign = client.services()
@@ -245,6 +253,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     /** Two clusters whose children would have one name (a with pool b-c, a-b with pool c) never share it. */
+    @Tag(SuiteShare.FULL)
     @Test
     void childOfAnotherClusterIsLeftAlone() {
         create("a", SMALL.replace("name: data", "name: b-data"));
@@ -256,6 +265,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(statefulSetVersion("a-b-data")).isEqualTo(version);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void pausedClusterIsNotTouched() {
         long mark = server.auditLog().mark();
@@ -293,11 +303,13 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(versions()).isEqualTo(before);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void podTemplateOfTheWrongShapeChangesNothing() {
         podTemplateIsRefused("{spec: {containers: text}}", "InvalidPodTemplate", "spec.containers");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void podTemplateThatKubernetesRefusesChangesNothing() {
         podTemplateIsRefused(
@@ -306,6 +318,7 @@ class ReconcilerApiServerTest extends OperatorTest {
                 "must be less than or equal to cpu limit");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void podTemplateWithUnknownFieldsChangesNothing() {
         long mark = server.auditLog().mark();
@@ -329,6 +342,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(versions()).isEqualTo(before);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void nodeThatNeverRanIsRemovedAtOnce() {
         create("es", SMALL);
@@ -338,6 +352,7 @@ class ReconcilerApiServerTest extends OperatorTest {
     }
 
     /** A bound volume may hold shards, and Elasticsearch has not responded yet. */
+    @Tag(SuiteShare.FULL)
     @Test
     void scaleDownIsBlockedAndReported() {
         create("es", SMALL);
@@ -366,6 +381,7 @@ class ReconcilerApiServerTest extends OperatorTest {
         assertThat(replicas("es-data")).isEqualTo(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void scaleUpIsDone() {
         create("es", SMALL);

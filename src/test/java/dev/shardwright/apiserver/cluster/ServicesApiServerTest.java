@@ -7,11 +7,13 @@ import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Services for clients. */
@@ -40,6 +42,7 @@ class ServicesApiServerTest extends OperatorTest {
         assertThat(statefulSet("es-data").getMetadata().getGeneration()).isEqualTo(generation);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void sourceRangesAreSetAndRemoved() {
         List<String> services = List.of("es-http", "es-data-pool", "ui-kibana-http");
@@ -58,6 +61,7 @@ class ServicesApiServerTest extends OperatorTest {
                         .isEmpty()));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void nodePortAndTrafficPolicyAreSetOnEveryService() {
         String service = "type: NodePort, externalTrafficPolicy: Local, nodePort: ";
@@ -88,6 +92,7 @@ class ServicesApiServerTest extends OperatorTest {
         assertThat(outside("es-http")).isEqualTo("30020 Local");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void nodePortThatIsTakenOrOutOfRangeIsReported() {
         String service = "{type: NodePort, nodePort: 30030}";
@@ -109,6 +114,7 @@ class ServicesApiServerTest extends OperatorTest {
     }
 
     /** The CRD cannot refuse this: the operator has not seen the type ClusterIP in between. */
+    @Tag(SuiteShare.FULL)
     @Test
     void serviceWithAnotherClassIsReportedAndCanBeReplaced() {
         create("es", SMALL + "http: {service: {" + BALANCER + "}}");
@@ -122,6 +128,7 @@ class ServicesApiServerTest extends OperatorTest {
         patiently().until(() -> "b".equals(service("es-http").getSpec().getLoadBalancerClass()));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void poolsAreSelectedByALabelThatRunningPodsGet() {
         create("es", SMALL);

@@ -10,6 +10,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Trials with the operator's real role, and the real admission. The test plays the kubelet. */
@@ -108,6 +110,7 @@ class TrialApiServerTest extends OperatorTest {
         patiently().until(() -> trialPod() == null);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void correctedSecretStartsANewTrial() {
         secret("options", Map.of("java", "-XX:+Wrong"));
@@ -127,6 +130,7 @@ class TrialApiServerTest extends OperatorTest {
                 .isNotEqualTo("TrialFailed"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void missingFileOfASidecarHoldsOnlyAWrongPath() {
         runWith(WITH_SIDECAR);
@@ -143,6 +147,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped(CANNOT_JUDGE);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void optionOfJavaThatFailsTheRunningTemplateTooHoldsNoChange() {
         String tooSmall = CRASHED.formatted("Error occurred during initialization of VM\\nToo small maximum heap");
@@ -154,6 +159,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped(CANNOT_JUDGE + ", because the running template");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void changeThatAddsASidecarAndReadsItsFileGoesOn() {
         update("es", spec("4Gi", WITH_SIDECAR));
@@ -164,6 +170,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped(CANNOT_JUDGE + ", because the sidecar agent");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void secretThatMayHaveBeenBrokenSinceTheStartHoldsAChangeButAFileOfTheDataVolumeDoesNot() {
         runWith(WITH_SECRET);
@@ -179,6 +186,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped(CANNOT_JUDGE);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void scriptOfEckIsHeldUnlessTheNodesAlreadyHaveIt() {
         update("es", spec("4Gi", WITH_PROBE_OF_ECK));
@@ -191,6 +199,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitTrialPod();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void placeIsCheckedWithWhatAdmissionAdds() {
         List<HasMetadata> objects =
@@ -241,6 +250,7 @@ class TrialApiServerTest extends OperatorTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void limitRangeThatOnlyTheNodeExceedsFailsTheTrialUntilItIsRaised() {
         apply(
@@ -324,6 +334,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitTrialPod();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void quotaCountsEachPodOfAHalfDoneChangeWithItsOwnSize() {
         String two = spec("4Gi", "").replace("replicas: 1", "replicas: 2");
@@ -347,6 +358,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitTrialPod();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void changeGoesOnIfTheQuotaHasNoRoomForTheTrialPod() {
         quota("5Gi", "4Gi");
@@ -356,6 +368,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped("Kubernetes refuses the trial pod: exceeded quota: team");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void changeGoesOnUnderTheRoleOfAnEarlierRelease() {
         Role role = client.rbac()
@@ -376,6 +389,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped("the operator may not create pods");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void volumeForOnePodSkipsTheTrialAndAMissingOneFailsIt() {
         update(
@@ -389,6 +403,7 @@ class TrialApiServerTest extends OperatorTest {
         awaitSkipped("each pod needs the volume own");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void invalidPodTemplateKeepsItsOwnReason() {
         update("es", spec("4Gi", "podTemplate: {spec: {dnsPolicy: Sometimes}}"));

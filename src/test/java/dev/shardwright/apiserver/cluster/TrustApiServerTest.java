@@ -7,11 +7,13 @@ import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.certificates.CompanyAuthority;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator follows the ConfigMaps and Secrets with certificate authorities. */
@@ -56,6 +58,7 @@ class TrustApiServerTest extends OperatorTest {
         assertThat(statefulSet("es-data").getMetadata().getGeneration()).isEqualTo(generation);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void newClusterWaitsForItsAuthority() {
         create("es", Fixtures.SPEC + "certificates: {authoritySecretName: company}");
@@ -68,6 +71,7 @@ class TrustApiServerTest extends OperatorTest {
         assertThat(text("es-transport-certs", "ca.crt")).isEqualTo(ONE.certificate());
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clientCertificatesNeedTls() {
         for (String field : new String[] {"clientAuthentication: Optional", "clientCAs: [{secretName: a}]"}) {

@@ -1,7 +1,5 @@
 package dev.shardwright.apiserver.cluster;
 
-import org.junit.jupiter.api.Tag;
-import dev.shardwright.times.SuiteShare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticClusterStatus;
@@ -9,8 +7,10 @@ import dev.shardwright.api.Verdict;
 import dev.shardwright.api.Verdict.State;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.apiserver.operator.OperatorTest;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The changes of other resources reach the verdict of their cluster. No pod runs here, so the cluster does not form. */

@@ -6,11 +6,13 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands of kubectl that change a StatefulSet report success, so an event says what came of them. */
@@ -40,6 +42,7 @@ class WorkloadEditsApiServerTest extends OperatorTest {
         assertThat(events()).hasSize(3);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void pausedClusterOfAnEarlierOperatorIgnoresOnlyTheRestartThatWasThere() {
         create("es", SMALL);
@@ -56,6 +59,7 @@ class WorkloadEditsApiServerTest extends OperatorTest {
                 .containsEntry(Labels.IGNORED_RESTART, "long ago"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void markOfAStatefulSetOfAnEarlierOperatorLeavesItsSpecAndHasNoEvent() {
         create("es", SMALL);

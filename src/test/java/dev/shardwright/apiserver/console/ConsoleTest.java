@@ -49,6 +49,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aClusterShowsWhatEachNodeWaitsForAndWhatToDo() throws IOException {
         browser.open(console("search", "-n", "shop"));
@@ -65,6 +66,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clustersShowWhatALossWouldCost() throws IOException {
         browser.open(console("-A"));
@@ -86,6 +88,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void backupsRestoresMigrationsAndKibanaHaveViews() throws IOException {
         browser.open(console("-n", "shop"));
@@ -124,6 +127,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void contentShowsWhatIsRefusedAndWhatWouldChangeButNoBody() throws IOException {
         browser.open(console("-n", "shop"));
@@ -144,6 +148,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void usersShowTheirRolesAndRotationAndAreOnThePageOfTheirCluster() throws IOException {
         browser.open(console("search", "-n", "shop"));
@@ -162,6 +167,7 @@ class ConsoleTest extends InBrowser {
     }
 
     /** Each line has a kind, its conditions, and the state that the page shows. */
+    @Tag(SuiteShare.FULL)
     @Test
     void conditionsDetermineTheDisplayedState() throws IOException {
         browser.open(console("-n", "shop"));
@@ -232,6 +238,7 @@ class ConsoleTest extends InBrowser {
         assertNoErrorsOrExternalRequests();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aUserWithPermissionForOneNamespaceCanChooseIt() throws IOException {
         SERVER.kubectl(
@@ -259,6 +266,7 @@ class ConsoleTest extends InBrowser {
         assertThat(browser.text()).contains("You have no permission to read events here");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theTimelineHasEveryKind() throws IOException {
         browser.open(console("-n", "shop"));
@@ -291,6 +299,7 @@ class ConsoleTest extends InBrowser {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void slashFiltersTheRowsOfOneView() throws IOException {
         browser.open(console("-n", "payments"));
@@ -369,6 +378,7 @@ class ConsoleTest extends InBrowser {
                         .doesNotContain("s3cret"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aScheduleWithoutItsRepositorySaysSo() throws IOException {
         String namespace = SERVER.newNamespace();
@@ -395,6 +405,7 @@ class ConsoleTest extends InBrowser {
                 .doesNotContain("in 14 min");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theFocusStaysWithItsClusterAndLongTextsStayReadable() throws IOException {
         String namespace = SERVER.newNamespace();
@@ -432,6 +443,7 @@ class ConsoleTest extends InBrowser {
         assertThat(each(":focus", "e.tagName")).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theKeyboardReachesTheContentOfEachView() throws IOException {
         browser.open(console("-n", "payments"));
@@ -459,6 +471,7 @@ class ConsoleTest extends InBrowser {
                 .isNotNegative();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aMistypedNamespaceOrContextIsNamed(@TempDir Path folder) throws IOException {
         browser.open(console("-n", "shopp"));

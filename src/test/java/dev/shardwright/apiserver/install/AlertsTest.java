@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.operator.metrics.Monitoring;
 import dev.shardwright.operator.metrics.RecoveryPointMetrics;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -279,6 +281,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void contentAndUsersFireWhenTheyAreStalled() throws IOException, InterruptedException {
         for (String kind : List.of("ClusterContent", "ElasticUser")) {
@@ -291,6 +294,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theAlertAboutKeysEndsWithThem() throws IOException, InterruptedException {
         Map<String, String> ended = new TreeMap<>(HEALTHY);
@@ -299,6 +303,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void twoFailedChecksOfTheRecoveryPointFireNoAlert() throws IOException, InterruptedException {
         Map<String, String> brief = new TreeMap<>(HEALTHY);
@@ -309,6 +314,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void recoveryIsAtRiskOnlyIfTheNextRunDoesNotEndIt() throws IOException, InterruptedException {
         expectOfPoint("outcome: StartsEmpty, action: take a Snapshot, untilNextRun: true", List.of());
@@ -325,6 +331,7 @@ class AlertsTest {
         expect(test(point, series), 31, alerts);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void resourcesOfAHibernatedClusterFireNoAlert() throws IOException, InterruptedException {
         Map<String, String> hibernated = new TreeMap<>(HEALTHY);
@@ -335,6 +342,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aFailedOneTimeResourceIsNotStuck() throws IOException, InterruptedException {
         Map<String, String> failed = new TreeMap<>(HEALTHY);
@@ -355,6 +363,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void noneFiresWhileARestartWaitsForMachineLearning() throws IOException, InterruptedException {
         Map<String, String> series = new TreeMap<>(HEALTHY);
@@ -369,6 +378,7 @@ class AlertsTest {
     }
 
     /** With one upgraded node, the replicas of its new primary shards have no place. So the cluster is yellow. */
+    @Tag(SuiteShare.FULL)
     @Test
     void longWaitsFireOnlyAfterTheirProgressHasEnded() throws IOException, InterruptedException {
         for (String rule : List.of("MinReadyNotReached", "SnapshotNotTaken", "SnapshotRunning", "ClusterNotHealthy")) {
@@ -386,6 +396,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void nodeThatStartsIsMissingOnlyAfterItsProgressHasEnded() throws IOException, InterruptedException {
         Map<String, String> series = new TreeMap<>(HEALTHY);
@@ -404,6 +415,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void changeThatProgressesHidesNoOtherReplica() throws IOException, InterruptedException {
         Map<String, String> series = lackingAReplica();
@@ -415,6 +427,7 @@ class AlertsTest {
         run();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void shortRecoveriesHideNoOtherReplica() throws IOException, InterruptedException {
         for (String cycle : List.of("0x27 1 ", "0x8 1 ", "0x19 1x9 ")) {

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.apiserver.RawResources;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.argocd.Kstatus;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +58,7 @@ class DeploymentHealthApiServerTest extends OperatorTest {
         awaitStatus(live("deep"), Kstatus.Failed);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SnapshotRepository | InProgress | {clusterRef: {name: absent}, s3: {bucket: backups}}

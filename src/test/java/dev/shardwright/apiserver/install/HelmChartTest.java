@@ -10,6 +10,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -99,6 +101,7 @@ class HelmChartTest {
         assertThat(objects(template(version, "--namespace=shardwright-system"))).isEqualTo(expected);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void oneNamespaceIsTheSameAsWithKustomize() throws IOException {
         Map<String, JsonNode> expected = objects(server.kubectl("kustomize", "deploy/namespaced/secure-settings-reload")
@@ -115,6 +118,7 @@ class HelmChartTest {
         assertThat(actual).isEqualTo(expected);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"lostVolumes, deploy/lost-volumes", "adoptOrphans, deploy/adopt-orphans"})
     void anAdditionalPermissionIsTheSameAsWithKustomize(String value, String manifests) throws IOException {
@@ -130,6 +134,7 @@ class HelmChartTest {
                 .isEqualTo(objects(server.kubectl("kustomize", manifests).output()));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anOperatorOfOneNamespaceCanOnlyReadOutsideOfIt() throws IOException {
         Map<String, JsonNode> objects = objects(
@@ -146,6 +151,7 @@ class HelmChartTest {
                 .containsOnly("get", "list", "watch");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void aListOfNamespacesIsTheSameAsWithKustomize(int version) throws IOException {
@@ -175,6 +181,7 @@ class HelmChartTest {
         assertThat(actual).extracting(object -> object.get("kind").asText()).doesNotContain("ClusterRoleBinding");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aListOfNamespacesGetsEachPermissionInEachAndOnlyReadsOutsideOfThem() throws IOException {
         List<JsonNode> objects = documents(template(
@@ -199,6 +206,7 @@ class HelmChartTest {
                 .containsOnly("get", "list", "watch");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {"team-a", "{team-a,team-a}", "{team-*}", "{team-a team-b}"})
     void whatIsNoListOfNamespacesIsRefused(String value) {
@@ -207,6 +215,7 @@ class HelmChartTest {
         assertThat(refused.output()).contains("/watchNamespaces");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theAggregatedEditorIsTheSameAsWithKustomize() throws IOException {
         assertThat(objects(template(4, "--set=teamRoles.aggregateEditor=true,crds.create=false")))
@@ -216,12 +225,14 @@ class HelmChartTest {
     }
 
     /** An upgrade with --reuse-values has the values of the earlier chart. */
+    @Tag(SuiteShare.FULL)
     @Test
     void theValuesForTeamsAndListsMayBeAbsent() throws IOException {
         assertThat(objects(template(4, "--set=teamRoles=null,watchNamespaces=null")))
                 .isEqualTo(objects(template(4)));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clusterAutoscalerMayEvictTheOperator() throws IOException {
         JsonNode pod = objects(template(4, "--set=podAnnotations.team=search"))
@@ -240,6 +251,7 @@ class HelmChartTest {
     }
 
     /** Flux leaves symbolic links out of a GitRepository. */
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutTheLinkTheChartSaysWhatToUse() throws IOException {
         Path copy = folder.resolve("without-link");
@@ -253,6 +265,7 @@ class HelmChartTest {
         assertThat(refused.output()).contains("symbolic link", "with Flux a Kustomization for deploy/manifests");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void monitoringIsTheSameAsWithKustomize() throws IOException {
         Map<String, JsonNode> expected =
@@ -301,6 +314,7 @@ class HelmChartTest {
     }
 
     /** Leaving the policy out would hide that nothing is enforced. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void theAdmissionPolicyIsRefusedWhereKubernetesLacksIt(int version) {
@@ -336,6 +350,7 @@ class HelmChartTest {
     }
 
     /** The CRDs of the tests were not installed by Helm, as after a change from kustomize to Helm. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     @DisplayName("installed, upgraded and removed with Helm: clusters and CRDs stay")

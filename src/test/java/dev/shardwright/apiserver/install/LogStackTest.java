@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.KubeBinaries;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +87,7 @@ class LogStackTest {
     }
 
     /** Filebeat reads the password only when it starts, and drops lines that a node refuses for a missing role. */
+    @Tag(SuiteShare.FULL)
     @Test
     void theIndexersHaveALoginThatStaysAndARoleFromAFile() throws IOException {
         apply();
@@ -115,6 +118,7 @@ class LogStackTest {
     }
 
     /** kubectl reports some objects as configured, because it cannot compare them. */
+    @Tag(SuiteShare.FULL)
     @Test
     void aSecondApplyChangesNothing() {
         String versions = applied();
@@ -134,6 +138,7 @@ class LogStackTest {
                 .output();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anExistingKafkaReplacesTheBrokers() throws IOException {
         add("existing-kafka");
@@ -142,6 +147,7 @@ class LogStackTest {
                 .noneMatch(line -> line.matches("(statefulset|service|poddisruptionbudget).*/kafka .*"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withBackupsOnlySavedIndicesAreDeleted() throws IOException {
         add("backups");
@@ -151,6 +157,7 @@ class LogStackTest {
                 .doesNotContain("allowDeletionWithoutSnapshot");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void backupsGiveTheClusterRestoreFrom() throws IOException {
         add("backups");
@@ -159,6 +166,7 @@ class LogStackTest {
                 .isEqualTo("backups");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void monitoringCanBeAdded() throws IOException {
         add("monitoring");
@@ -167,6 +175,7 @@ class LogStackTest {
         assertThat(rendered.output()).contains("kind: PodMonitor", "kind: PrometheusRule");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void eachAlertFiresOnItsFaultAndNoOther() throws IOException {
         JsonNode spec =

@@ -14,6 +14,7 @@ import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.apiserver.RawResources;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -98,6 +100,7 @@ class RightsTest extends OperatorTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @ResourceLock(ManifestsTest.RIGHTS)
     @DisplayName("zones: without the right to read nodes the status names the manifests that give it")
@@ -137,6 +140,7 @@ class RightsTest extends OperatorTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("drills: without the right to create clusters the status names the manifests that give it")
     void drillClustersNeedAnAdditionalRight() {

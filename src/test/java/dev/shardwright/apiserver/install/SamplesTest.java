@@ -79,8 +79,7 @@ class SamplesTest {
 
     /** The tests of the preview check each sample against the CRDs, which needs no kubectl. */
     static Stream<Path> shareOfSamples() throws IOException {
-        List<Path> all = samples().toList();
-        return all.stream().filter(sample -> SuiteShare.has(all.indexOf(sample), 4));
+        return SuiteShare.oneIn(8, samples().toList()).stream();
     }
 
     static Stream<Path> files() throws IOException {

@@ -12,6 +12,7 @@ import dev.shardwright.api.content.ContentFinding;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ClusterContents on a real API server. The cluster is a server that stores component templates as it gets them. */
@@ -128,6 +130,7 @@ class ContentApiServerTest extends OperatorTest {
                 .contains("ContentChanged", "Applied", "DriftRepaired");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aWarningOfAWriteIsInTheStatusAndInAnEvent() {
         apply("warned", external() + "componentTemplates: {old: {template: {}}, other: {template: {}}}");
@@ -141,6 +144,7 @@ class ContentApiServerTest extends OperatorTest {
                 .containsExactly("PUT is deprecated");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theSecondResourceIsRefusedAndOnlyDeleteRemovesObjects() {
         apply("first", external() + many("componentTemplates", 500));
@@ -158,6 +162,7 @@ class ContentApiServerTest extends OperatorTest {
         assertThat(templates).doesNotContainKey("t0").containsKey("t1");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void deletionEndsIfTheClusterDoesNotExist() {
         apply("base", "clusterRef: {name: gone}\ndeletionPolicy: Delete\n" + many("roles", 1));

@@ -12,6 +12,7 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.secrets.NamedSecrets;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import dev.shardwright.user.RestoredSecret;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ElasticUsers with a real API server and the permissions of an operator for one namespace. No node runs. */
@@ -77,6 +79,7 @@ class ElasticUserApiServerTest extends OperatorTest {
         assertThat(requests(mark)).noneMatch(call -> call.code() == 403);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aLoginEndsWhileTheClusterIsPausedAndNoneBegins() {
         create("es", SMALL);
@@ -95,6 +98,7 @@ class ElasticUserApiServerTest extends OperatorTest {
                 .doesNotContain("shop", "later"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aRestoredSecretGetsItsOwnerAndTheAuthorityAndKeepsItsPassword() {
         create("es", SMALL);

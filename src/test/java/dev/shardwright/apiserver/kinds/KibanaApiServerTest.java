@@ -15,6 +15,7 @@ import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.UpgradeFixtures;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.kibana.plan.rules.KeysRule;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +127,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .isEqualTo(keys));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void secretOfAnotherOperatorsKibanaWithTheSameNameIsTaken() {
         client.resource(new SecretBuilder()
@@ -191,6 +194,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(snapshots()).hasSize(1);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aKibanaThatStayedBehindGoesThroughTheLastMinorVersion() {
         repository();
@@ -216,6 +220,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(snapshots()).hasSize(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aVersionThatNeverRanIsTakenBackAndTheNextUpgradeHasANewSnapshot() {
         repository();
@@ -262,6 +267,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     /** The steps are those of docs/kibana.md: stop Kibana, restore its feature, and set the earlier version. */
+    @Tag(SuiteShare.FULL)
     @Test
     void goesBackAfterTheSavedObjectsWereRestored() {
         runs("9.5.0", "");
@@ -276,6 +282,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     /** An earlier operator has written this Deployment. */
+    @Tag(SuiteShare.FULL)
     @Test
     void aVersionThatRefusesTheSavedObjectsIsReplacedByOneThatMigratesThem() {
         runs("9.5.0", "");
@@ -286,6 +293,7 @@ class KibanaApiServerTest extends OperatorTest {
         patiently().until(() -> image().endsWith(":8.19.19"));
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -309,6 +317,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(condition("Stalled").getMessage()).contains(message);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theImageOfTheNextVersionWaitsWithItsVersion() {
         runs("8.19.21", "version: 8.19.21\nimage: mine:8.19.21");
@@ -321,6 +330,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(deployment().getSpec().getStrategy().getType()).isEqualTo("Recreate");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"8.19.21, mine:8.19.20", "8.19.20, mine:8.19.21-2", "8.19.20, mine:9.5.0"})
     void imageOfAnotherVersionIsRefusedAndThePodsStay(String version, String image) {
@@ -333,6 +343,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(live().getStatus().version()).isEqualTo("8.19.20");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutAVersionKibanaHasThatOfItsImageAndNotThatOfTheCluster() {
         runs("8.19.20", "image: mine:8.19.20");
@@ -345,6 +356,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .containsEntry("shardwright.dev/version", "8.19.20");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void scaledDeploymentIsSetBackWithAnEventButARestartIsLeftAlone() {
         runs("8.19.21", "");
@@ -367,6 +379,7 @@ class KibanaApiServerTest extends OperatorTest {
                 .containsKey("kubectl.kubernetes.io/restartedAt");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void savedObjectsShowThatAnImageWithAnOwnTagHasAnEarlierVersion() {
         runs("8.19.20", "version: 8.19.20\nimage: mine:1.4.2");
@@ -391,6 +404,7 @@ class KibanaApiServerTest extends OperatorTest {
         becomes("Stalled", "False NoActionNeeded");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void ownTagsAreNoVersions() {
         runs("8.19.21", "image: mine:1.4.2");
@@ -399,6 +413,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     /** The status explains the problem, and running pods do not change. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -436,6 +451,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     /** Correcting a setting can take weeks. An earlier Snapshot would miss the objects saved in that time. */
+    @Tag(SuiteShare.FULL)
     @Test
     void takesTheSnapshotOnlyWhenNothingElsePreventsTheUpgrade() {
         repository();
@@ -457,6 +473,7 @@ class KibanaApiServerTest extends OperatorTest {
     }
 
     /** Users who may write Secrets are not always allowed to create pods. */
+    @Tag(SuiteShare.FULL)
     @Test
     void configurationThatSomebodyChangedIsReplaced() {
         apply("");
@@ -479,6 +496,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(image()).isEqualTo("docker.elastic.co/kibana/kibana:8.19.21");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void downgradeIsRefusedEvenWithoutTheConfigSecret() {
         apply("");
@@ -496,6 +514,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(secret("kb-kibana-config")).isNotNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void missingClusterIsReportedAndLaterFound() {
         client.resource(kibana("clusterRef: {name: es}")).create();
@@ -517,6 +536,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(statefulSet("es-master").getMetadata().getUid()).isEqualTo(master);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void isPutBackWithItsObjectsAndAdoptsThemWithConsent() {
         apply("");
@@ -561,6 +581,7 @@ class KibanaApiServerTest extends OperatorTest {
      * Only the resource comes back, as with GitOps. Only the cluster knows which version has migrated the saved
      * objects.
      */
+    @Tag(SuiteShare.FULL)
     @Test
     void isPutBackAloneAndNeitherDowngradesNorUpgradesWithoutASnapshot() {
         repository();
@@ -583,6 +604,7 @@ class KibanaApiServerTest extends OperatorTest {
         assertThat(snapshots()).hasSize(1);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aPodOfAnEarlierOperatorGetsTheAnnotationForTheAutoscalerWhileItRuns() {
         String key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";

@@ -12,6 +12,7 @@ import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,7 @@ class LifecycleApiServerTest extends OperatorTest {
                 .isEqualTo("deleted index logs-2020.01.01"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theOperatorMayChangeIndicesOnlyWhileAResourceNeedsIt() {
         create("es", SMALL);

@@ -13,6 +13,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.FakeSearch;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -24,6 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,6 +56,7 @@ class MigrationApiServerTest extends OperatorTest {
         target.close();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutACutoverItEndsWithTheFirstCopy() {
         migrate("");
@@ -123,6 +126,7 @@ class MigrationApiServerTest extends OperatorTest {
         assertThat(source.blocked()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void deletionWhileBlockedUnblocksTheSource() {
         migrate("cutover: {move: Wait}");
@@ -134,6 +138,7 @@ class MigrationApiServerTest extends OperatorTest {
         assertThat(source.blocked()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a Migration whose Secret is deleted first, by foreground deletion, while the source does not answer,"
             + " is kept until a later operator has unblocked the source")
@@ -163,6 +168,7 @@ class MigrationApiServerTest extends OperatorTest {
         assertThat(secret("login")).isNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("force-delete while the source does not answer: an event names the blocked indices and the request"
             + " that unblocks them")
@@ -186,6 +192,7 @@ class MigrationApiServerTest extends OperatorTest {
                         .contains("PUT /logs,orders/_settings {\"index.blocks.write\":null}"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the Service, not the phase, decides whether the source of a deleted Migration is unblocked")
     void theServiceDecidesWhetherTheSourceIsUnblocked() {
@@ -209,6 +216,7 @@ class MigrationApiServerTest extends OperatorTest {
                 .isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a Migration whose source is a deleted ElasticCluster is deleted after the volumes are deleted")
     void aSourceThatIsGoneWithItsVolumesIsNotWaitedFor() {
@@ -259,6 +267,7 @@ class MigrationApiServerTest extends OperatorTest {
     }
 
     /** If another Service has the name, the Migration waits and does not change that Service. */
+    @Tag(SuiteShare.FULL)
     @Test
     void waitsWhileAForeignServiceHasTheName() {
         assumeFalse(targetHost.equals("localhost"), "this host has no name other than localhost");

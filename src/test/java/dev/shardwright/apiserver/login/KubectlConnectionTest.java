@@ -138,6 +138,7 @@ class KubectlConnectionTest {
         assertThat(privateFolders()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aKubectlThatHasEndedIsReplacedInTheSameContext() throws IOException {
         use("token: " + logins.token("ann"));
@@ -162,6 +163,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aForwardedPortWorksUntilItsKubectlEnds() throws IOException {
         use("token: " + logins.token("ann"));
@@ -217,6 +219,7 @@ class KubectlConnectionTest {
         assertThat(privateFolders()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aTemporaryFolderThatIsTooLongForASocketIsNamed() throws IOException {
         use("token: expired");
@@ -240,6 +243,7 @@ class KubectlConnectionTest {
         assertThatThrownBy(this::connect).hasMessageContaining("has " + names + ". That needs kubectl");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutKubectlOtherContextsAndEmptyFieldsDoNotCount() throws IOException {
         use("token: " + logins.token("ann") + ", as-user-extra: null, exec: {}, extensions: [{name: minikube}]");
@@ -253,6 +257,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aKubectlThatCannotStartMakesOnlyThePodUnreachable() throws IOException {
         use("token: " + logins.token("ann"));
@@ -266,6 +271,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutKubectlANewTokenForTheSameClusterIsRead() throws IOException {
         use("token: " + logins.token("ann"));
@@ -282,6 +288,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutKubectlItUsesTheProxyOfTheEnvironment() throws IOException {
         logins.write(
@@ -300,6 +307,7 @@ class KubectlConnectionTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             true  | ''      | ''    | of-account

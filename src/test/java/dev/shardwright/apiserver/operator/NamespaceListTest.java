@@ -11,6 +11,7 @@ import dev.shardwright.apiserver.DelayingProxy;
 import dev.shardwright.apiserver.RunningOperator;
 import dev.shardwright.apiserver.SettableClock;
 import dev.shardwright.base.kubernetes.secrets.NamedSecrets;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -84,6 +86,7 @@ class NamespaceListTest {
         assertThat(statefulSet(unlisted, "es")).isNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName(
             "a namespace that is missing, forbidden or half allowed harms no other, and is picked up when it works")
@@ -115,6 +118,7 @@ class NamespaceListTest {
         patiently().until(() -> !operator.namespaces().reconciled().containsValue(false));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a namespace that is added later is not reconciled before all its caches are filled")
     void whatExistsIsNotWrittenAgain() {
@@ -162,6 +166,7 @@ class NamespaceListTest {
         awaitCluster(first, "held");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a watch that is refused holds only its namespace, and one that reconnects holds none")
     void aRefusedWatchHoldsItsNamespaceUntilItIsOpenAgain() throws IOException {
@@ -197,6 +202,7 @@ class NamespaceListTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theStartWaitsUntilOneNamespaceWorks() {
         apply(second, "ElasticCluster", "es", SMALL);
@@ -212,6 +218,7 @@ class NamespaceListTest {
         awaitCluster(second, "es");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the logins of a forbidden namespace end and come back, and other users of the cluster are served")
     void usersOfOtherNamespaces() {

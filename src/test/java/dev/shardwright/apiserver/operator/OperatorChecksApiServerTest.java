@@ -7,6 +7,7 @@ import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.base.kubernetes.apply.ClientKubernetesApi;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +59,7 @@ class OperatorChecksApiServerTest extends OperatorTest {
     }
 
     /** Before Kubernetes 1.34, the operator validates pods with the dry run of a Deployment. */
+    @Tag(SuiteShare.FULL)
     @Test
     void aQuotaThatForbidsDeploymentsDoesNotStopACluster() {
         ResourceQuota quota = client.resource(new ResourceQuotaBuilder()

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -55,6 +56,7 @@ class RequestBudgetTest extends OperatorTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("nothing to do: 0 writes and 0 reads in a reconcile, whichever object triggers it")
     void aReconcileWithNothingToDoCostsNoRequest() {
@@ -71,6 +73,7 @@ class RequestBudgetTest extends OperatorTest {
         assertThat(reads(mark)).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("operator restart: 0 writes, and the only reads are the lists that fill the caches")
     void aRestartCostsNoWrites() {

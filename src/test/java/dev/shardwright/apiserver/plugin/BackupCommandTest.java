@@ -7,11 +7,13 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotDeletion;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +102,7 @@ class BackupCommandTest {
         assertThat(paste(output)).hasSize(2).last().asString().contains("deleted");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutAScheduleTheWholeClusterIsSaved() {
         repository("backups", "search", "");
@@ -111,6 +114,7 @@ class BackupCommandTest {
         assertThat(operator.created.getFirst().getSpec().repositoryRef().name()).isEqualTo("backups");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void severalRepositoriesNeedAChoice() {
         repository("backups", "search", "");
@@ -121,6 +125,7 @@ class BackupCommandTest {
                 .containsExactly("backups", "offsite");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void severalSchedulesNeedAChoiceUnlessTheRecoveryNamesOne() {
         repository("backups", "search", "");
@@ -136,6 +141,7 @@ class BackupCommandTest {
                 .containsExactly(true, false);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clusterThatCannotSaveGetsNoSnapshot() {
         assertThat(refused("backup", "search")).contains("search has no SnapshotRepository", "docs/backups.md");
@@ -145,6 +151,7 @@ class BackupCommandTest {
         assertThat(refused("backup", "search")).contains("kubectl shardwright start search -n ");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void bothNamesFindASnapshotAndItsOwnComesFirst() {
         operator.close();

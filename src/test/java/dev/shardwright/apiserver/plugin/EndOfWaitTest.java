@@ -66,6 +66,7 @@ class EndOfWaitTest {
         assertFails(backup(reason), "es needs your action: a node crashes", "kubectl shardwright why es -n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void backupEndsIfItsClusterIsStoppedMeanwhile() {
         cluster(READY);
@@ -81,6 +82,7 @@ class EndOfWaitTest {
         assertFails(backup("ClusterHibernated"), "es is stopped", "kubectl shardwright start es -n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void backupEndsOnAStandby() {
         cluster(STANDBY);
@@ -116,6 +118,7 @@ class EndOfWaitTest {
         assertThat(backup.exitCode()).isZero();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restoreEndsIfItsRepositoryIsStalledAndLeavesNothing() {
         cluster(READY);
@@ -132,6 +135,7 @@ class EndOfWaitTest {
         assertThat(user.kubectl("get", "esrestore", "-o", "name")).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void resumeOfAKibanaEndsIfItsClusterIsStalled() {
         cluster(CRASHING);
@@ -158,6 +162,7 @@ class EndOfWaitTest {
         assertThat(result.exitCode()).isZero();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anEarlierProblemIsToleratedWhileTheChangeMakesProgress() {
         cluster(conditions("Bootstrapped True Formed formed", "Stalled True NodesFailing a node crashes"));

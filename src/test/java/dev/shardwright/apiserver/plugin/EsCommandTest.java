@@ -95,6 +95,7 @@ class EsCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**/shardwright.*");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             /a                               | 404 | {"error":"no such index"}                      | 1
@@ -137,6 +138,7 @@ class EsCommandTest {
         assertThat(server.requests.getFirst().body()).isEqualTo(body.getBytes(UTF_8));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aFileInAnotherEncodingIsNotSent() throws IOException {
         Files.write(folder.resolve("body.json"), "{\n\"name\": \"Zoë\"}".getBytes(StandardCharsets.ISO_8859_1));
@@ -148,6 +150,7 @@ class EsCommandTest {
         assertThat(server.requests).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aBulkRequestGetsItsLastLineEnd() {
         user.run("es", "es", "POST", "/_bulk?refresh", "{}\n{}");
@@ -164,6 +167,7 @@ class EsCommandTest {
         assertThat(server.requests).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aWrongRequestIsNotSent() {
         assertThat(user.run("es", "es", "GTE", "/a").output()).contains("'GTE' is no method");
@@ -178,6 +182,7 @@ class EsCommandTest {
         assertThat(folder.resolve("arguments")).doesNotExist();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aStoppedClusterIsNamedAsTheCause() {
         user.withStatus(

@@ -106,6 +106,7 @@ class KubectlPluginTest {
         assertThat(plugin("why", "es").output()).endsWith("index a\n    kubectl delete esc es\\u2028\\x1b[2K\\u009b\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aReportIsYamlWhateverAMessageContains() throws Exception {
         cluster("es", "recovery: {state: Restored, message: \"a\\x80\\N\\x7f\\\"\\\\ 주문\"}");
@@ -119,6 +120,7 @@ class KubectlPluginTest {
                 .isEqualTo("a\u0080\u0085\u007f\"\\ 주문");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void whyAndStatusShowWhatALossWouldCost() {
         String start = Instant.now()
@@ -162,6 +164,7 @@ class KubectlPluginTest {
         assertThat(plugin("why", "unread").output()).endsWith("backups: Unknown\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void whyShowsAnEndedRecoveryAndABudgetThatAllowsNoEviction() {
         cluster("back", "recovery: {state: Restored, message: restored 3 indices}");
@@ -176,6 +179,7 @@ class KubectlPluginTest {
                 .doesNotContain("nothing blocks");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void statusShowsAllClustersOrTheNodesOfOne() {
         cluster("one", """
@@ -198,6 +202,7 @@ class KubectlPluginTest {
                 .containsPattern(namespace + " +view ");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restartPauseAndResumeSetWhatTheOperatorReads() {
         cluster("es", """
@@ -293,6 +298,7 @@ class KubectlPluginTest {
     }
 
     /** The bodies use names that the report shows in other kinds. */
+    @Tag(SuiteShare.FULL)
     @Test
     void aReportHasTheNamesOfContentAndNoBody() throws Exception {
         withStatus("ClusterContent", "base", """
@@ -334,6 +340,7 @@ class KubectlPluginTest {
         assertThat(items.path(2).toString()).contains("2160h", "no grant").doesNotContain("(removed)");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aClusterThatFormsIsNotPaused() {
         create(CLUSTER.formatted("new"));
@@ -492,6 +499,7 @@ class KubectlPluginTest {
         assertThat(Files.readString(folder.resolve("arguments"))).contains("service/" + service + " 9200:9200");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void connectUsesThePasswordThatTheSpecNames() throws IOException {
         useKubectl(RECORDING_KUBECTL);
@@ -508,6 +516,7 @@ class KubectlPluginTest {
                 .contains("user = \"elastic:s3cret \\\"quoted\\\" \\\\ $HOME\"\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void connectHasAClientCertificateIfTheClusterRequiresOne() throws IOException {
         useKubectl(RECORDING_KUBECTL);
@@ -561,6 +570,7 @@ class KubectlPluginTest {
         assertThat(leftovers()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void consoleNeedsAFreePort() throws IOException {
         try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -652,6 +662,7 @@ class KubectlPluginTest {
         assertThat(leftovers()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aReportShowsOnlyKnownFields() throws Exception {
         Path manifest = Files.writeString(folder.resolve("manifest.yaml"), """

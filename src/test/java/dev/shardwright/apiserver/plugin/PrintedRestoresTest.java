@@ -11,10 +11,12 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.apiserver.ApiServer;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +76,7 @@ class PrintedRestoresTest {
                 .doesNotContain("No usable snapshot");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void operatorSaysWhyThereIsNoChoice() {
         assertThat(why(RedIndicesBuilder.builder()
@@ -83,11 +86,13 @@ class PrintedRestoresTest {
                 .endsWith("There is no Restore for step 4 now. The shards may be intact.\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void noRefusedShardNeedsNoRestore() {
         assertThat(why(found(0).build())).endsWith("so there is nothing to restore.\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void statusWithoutAChoiceLeadsToTheManual() {
         assertThat(why(null))

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +77,7 @@ class PromoteCommandTest {
                 .isEqualTo("uuid");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void dryRunChangesNothing() {
         standby("snapshot: old");
@@ -95,6 +98,7 @@ class PromoteCommandTest {
         assertThat(follows()).isTrue();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void standbyWithoutRestoreFromServesOnlyItsOwnData() {
         user.withStatus(
@@ -113,6 +117,7 @@ class PromoteCommandTest {
         assertThat(asIs.output()).contains("serves clients");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void otherClusterIsRefused() {
         user.withStatus("ElasticCluster", "es", CLUSTER_SPEC, conditions("Ready True AllNodesReady all nodes"));
@@ -120,6 +125,7 @@ class PromoteCommandTest {
         assertThat(user.run("promote", "es").output()).contains("is no standby");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void fieldThatCameBackBeforeTheOperatorSawItsRemovalIsNoSuccess() {
         standby("snapshot: old");
@@ -135,6 +141,7 @@ class PromoteCommandTest {
         assertThat(promote.output()).contains("changed spec.restoreFrom.follow");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void namedSnapshotIsAskedForWithoutAFieldInTheSpec() {
         standby("snapshot: old");
@@ -157,6 +164,7 @@ class PromoteCommandTest {
                 .contains("already promoted with snapshot last");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void unknownSnapshotLeavesTheStandbyFollowing() {
         standby("snapshot: old");
@@ -171,6 +179,7 @@ class PromoteCommandTest {
                 .isFalse();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void statusShowsTheAgeOfTheData() {
         standby("snapshot: old");

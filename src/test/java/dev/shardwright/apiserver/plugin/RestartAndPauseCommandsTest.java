@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.PodRestart;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +48,7 @@ class RestartAndPauseCommandsTest {
                 .isEqualTo(new Kubectl(0, "1 of 3 nodes restarted\nes has restarted, and is ready.\n"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restartWaitsForAKibana() {
         user.withStatus("Kibana", "kb", "{clusterRef: {name: es}}", READY);
@@ -73,6 +76,7 @@ class RestartAndPauseCommandsTest {
                 .isEqualTo("True");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theRequestForOneNodeChangesOnlyItsPod() {
         clusterWithPods();
@@ -85,6 +89,7 @@ class RestartAndPauseCommandsTest {
         assertThat(user.get("esc/es").at("/metadata/generation").asInt()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theWaitForOneNodeEndsIfItsRequestIsRemoved() {
         clusterWithPods();
@@ -96,6 +101,7 @@ class RestartAndPauseCommandsTest {
         assertThat(restart.exitCode()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({
         "es, es-1, is to be removed",
@@ -114,6 +120,7 @@ class RestartAndPauseCommandsTest {
         assertThat(user.kubectl("get", "pods", "-o", "yaml")).doesNotContain(Labels.RESTART);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aTriggerThatGitTakesBackIsNoRestart() {
         cluster("", READY);
@@ -128,6 +135,7 @@ class RestartAndPauseCommandsTest {
         assertThat(restart.exitCode()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"hibernate, --wait=false, start es", "paused, --wait, resume es"})
     void aRestartThatCannotBeginIsRefused(String field, String wait, String advice) {
@@ -151,6 +159,7 @@ class RestartAndPauseCommandsTest {
                 .isEqualTo(new Kubectl(0, "nodes change\nThe operator manages es again.\n"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void resumeNamesTheCommandThatStartsAStoppedCluster() {
         cluster("hibernate: true, ", READY);

@@ -146,6 +146,7 @@ class RestoreCommandTest {
                 .getSpec();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void userWhoMayOnlyReadCanPrintARestore() {
         user.kubectl("create", "role", "reader", "--verb=get,list", "--resource=elasticclusters,snapshotrepositories");
@@ -220,6 +221,7 @@ class RestoreCommandTest {
         assertThat(result.exitCode()).isEqualTo(snapshot == null ? 1 : 0);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void refusalShowsTheRemediesOfTheOperatorAndTriesNone() {
         refusesWith(
@@ -241,6 +243,7 @@ class RestoreCommandTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void remedyOfADryRunIsADryRun() {
         refusesWith("orders exists", remedy("To replace it", "restore", "search", "orders", "--replace"));
@@ -251,6 +254,7 @@ class RestoreCommandTest {
                 .contains("restore search --dry-run orders --replace");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void outputThatCannotBeWrittenIsAFailure() {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -264,6 +268,7 @@ class RestoreCommandTest {
         assertThat(err.toString(UTF_8)).contains("could not be written");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void remedyStaysInTheContextOfTheUser() {
         refusesWith("orders is closed", remedy("Open it", "es", "search", "POST", "/orders/_open"));
@@ -276,6 +281,7 @@ class RestoreCommandTest {
                 """.formatted(user.namespace(), context));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void dryRunPrintsOnlyTheRestoreToStandardOutputAndFailsIfTheOperatorRefusesIt() {
         refusesWith("orders exists");
@@ -310,6 +316,7 @@ class RestoreCommandTest {
         assertThat(result.exitCode()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restoreThatIsRefusedAfterItsCheckDoesNotStay() {
         afterTheCheck(ended(false, "IndexMissing", "gone"));
@@ -327,12 +334,14 @@ class RestoreCommandTest {
         assertThat(remaining()).contains("search-restore-");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void restoreThatWaitsForAPersonDoesNotStay() {
         otherAnswer = spec -> Optional.of("conditions: [" + condition("Stalled", "True", "X", "no bucket") + "]\n");
         assertThat(refused("restore", "search", "orders").output()).contains("nothing was restored: no bucket");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void unansweredRestoreDoesNotStay() {
         operator.close();
@@ -414,6 +423,7 @@ class RestoreCommandTest {
         assertThat(operator.created).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void oneOfSeveralRepositoriesIsNamedOrHasTheSnapshot() {
         repository("offsite");
@@ -429,6 +439,7 @@ class RestoreCommandTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void stoppedClusterGetsNoRestore() {
         user.kubectl("patch", "esc", "search", "--type=merge", "-p", "{\"spec\": {\"hibernate\": true}}");
@@ -436,6 +447,7 @@ class RestoreCommandTest {
         assertThat(operator.created).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void requestsThatAnEarlierReleaseHasJoinedStayOneCommand() {
         String request = "kubectl shardwright es search PUT /%s/_settings -n " + user.namespace();

@@ -3,8 +3,10 @@ package dev.shardwright.apiserver.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,17 +39,20 @@ class SnapshotsCommandTest {
         assertThat(list(status, TWO)).contains("IN_DOUBT").doesNotContain("SUCCESS");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void doubtAboutEarlierSnapshotsIsSaid() throws IOException {
         assertThat(list("doubt: {readSnapshot: s2, readSnapshotAt: '2026-01-02T00:00:00Z'}", TWO))
                 .contains("The snapshots before \"s2\" (2026-01-02T00:00:00Z) are in doubt");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void emptyRepositoryIsNoError() throws IOException {
         assertThat(list("", "{}")).isEqualTo("The repository has no snapshot.\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void answerThatEndsEarlyGivesNoTable() throws IOException {
         assertThat(list("", TWO.substring(0, TWO.indexOf("}") + 1)))
@@ -55,6 +60,7 @@ class SnapshotsCommandTest {
                 .doesNotContain("s1");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anUnreadableRepositoryDoesNotHideTheNextOne() throws IOException {
         try (ForwardedServer server = new ForwardedServer(user, "")) {

@@ -58,6 +58,7 @@ class StopAndStartCommandsTest {
         assertThat(user.run("start", "es")).isEqualTo(new Kubectl(0, "0 of 3 nodes\nes is ready.\n"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void whatIsAlreadySoIsNotWrittenAgain() {
         cluster("", READY);
@@ -66,6 +67,7 @@ class StopAndStartCommandsTest {
         assertThat(generation()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {"--dry-run", "--dry-run=client", "--dry-run=server"})
     void aDryRunPrintsTheResourceAndChangesNothing(String option) {
@@ -80,6 +82,7 @@ class StopAndStartCommandsTest {
         assertThat(generation()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"stop, false", "start, true"})
     void aPausedClusterIsRefusedBeforeAnythingIsWritten(String command, boolean hibernate) {
@@ -89,6 +92,7 @@ class StopAndStartCommandsTest {
         assertThat(generation()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aClusterThatFormsIsNotStopped() {
         cluster("", conditions("Bootstrapped False Forming electing"));
@@ -97,6 +101,7 @@ class StopAndStartCommandsTest {
         assertThat(generation()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aNewProblemEndsTheWaiting() {
         cluster("", READY);
@@ -125,6 +130,7 @@ class StopAndStartCommandsTest {
         assertThat(start.exitCode()).isZero();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aFailedTrialDoesNotHideAProblemThatHoldsTheStart() {
         cluster("hibernate: true, ", STOPPED);
@@ -137,6 +143,7 @@ class StopAndStartCommandsTest {
         assertFails(user.run("start", "es"), "needs your action");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aBrokenClusterCanBeStopped() {
         cluster("", BROKEN);
@@ -145,6 +152,7 @@ class StopAndStartCommandsTest {
         assertThat(user.run("stop", "es").exitCode()).isZero();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aProblemThatTheChangeDoesNotCureEndsTheWaitingToo() {
         cluster("", BROKEN);
@@ -163,6 +171,7 @@ class StopAndStartCommandsTest {
         assertFails(user.run("stop", "es"), "the operator has not reacted for 60 seconds");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anOperatorThatEndsDuringTheWorkIsNoticed() {
         cluster("", READY);
@@ -173,6 +182,7 @@ class StopAndStartCommandsTest {
         assertFails(user.run("stop", "es"), "the operator has not run for 3 hours");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aChangeThatGitTakesBackIsNoSuccess() {
         cluster("", READY);

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.util.ShortText;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +67,7 @@ class WhyCommandTest {
                 """);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aLongCauseIsPrintedWholeAndOnceWithoutAdviceToWait() {
         String cause = "no bucket " + "with a long name ".repeat(30) + "exists. Create it";
@@ -123,6 +126,7 @@ class WhyCommandTest {
                 .contains("a role is missing. Correct it", "a key is old. Correct it");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aRedClusterNamesItsShardAfterTheFailingNode() {
         String log = "kubectl logs es-node-0 -n " + user.namespace();
@@ -143,6 +147,7 @@ class WhyCommandTest {
                 .containsOnlyOnce(finding);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void adviceIsSaidOnceAndNotUnderStalled() {
         String action = "most data is gone. Restore it";
@@ -157,6 +162,7 @@ class WhyCommandTest {
                 .doesNotContain("Stalled", "What to do");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aListIsRepeatedOnlyIfTheMessageLacksSomeOfIt() {
         cluster("""
@@ -166,6 +172,7 @@ class WhyCommandTest {
         assertThat(why("es")).containsOnlyOnce("Excluded: cache").contains("Missing: a, b");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aMissingOrOutdatedStatusIsNoVerdict() {
         user.create("apiVersion: shardwright.dev/v1alpha1\nkind: ElasticCluster\nmetadata: {name: new}\nspec: "
@@ -179,6 +186,7 @@ class WhyCommandTest {
                 .doesNotContain("fine");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aPauseIsNamedBeforeTheOperatorHasReadIt() {
         cluster("verdict: {state: Healthy, cause: fine}", READY);
@@ -189,6 +197,7 @@ class WhyCommandTest {
                 .contains("es is paused", "kubectl shardwright resume es -n " + user.namespace() + "\n");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aRestoreShowsItsProgress() {
         user.withStatus(
@@ -203,6 +212,7 @@ class WhyCommandTest {
                 .doesNotContain("wait");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void commandsHaveTheNamesAndTheOptionsOfTheUser() {
         String waiting = conditions("Ready Unknown Unreachable no answer");
@@ -243,6 +253,7 @@ class WhyCommandTest {
                 .doesNotContain("Next:");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void onlyARecentCrashIsShown() {
         cluster("verdict: {state: Healthy, cause: fine}", READY);

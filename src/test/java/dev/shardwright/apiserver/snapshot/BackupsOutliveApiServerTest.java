@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a scheduled snapshot is deleted from its repository, and when it is kept. */
@@ -68,6 +70,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
         assertThat(search.changes()).noneMatch(c -> c.startsWith("DELETE"));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a scheduled snapshot is deleted with its Snapshot if a user set deletionPolicy: Delete on it")
     void userDeletesOneFromTheRepository() {
@@ -80,6 +83,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
         assertThat(search.snapshots()).containsExactly(kept);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("retention deletes from the repository first, and keeps the Snapshot if that fails")
     void retentionKeepsTheSnapshotResourceWhileDeletionFails() {
@@ -108,6 +112,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
         assertThat(get(Snapshot.class, run(1)).isMarkedForDeletion()).isFalse();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("retention deletes nothing while the cluster rejects requests, and continues afterwards")
     void retentionWaitsForTheRepository() {
@@ -136,6 +141,7 @@ class BackupsOutliveApiServerTest extends BackupTest {
         assertThat(search.snapshots()).containsExactly(newest);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("retention keeps the last good snapshot, also if something else has deleted newer ones")
     void newerOnesAreDeletedByOthers() {

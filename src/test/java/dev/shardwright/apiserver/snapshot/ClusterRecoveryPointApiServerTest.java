@@ -11,10 +11,12 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatusBuilder;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.connection.directory.RecoveryState;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recovery point of a cluster without running nodes. The test writes the status of the repository. */
@@ -49,6 +51,7 @@ class ClusterRecoveryPointApiServerTest extends OperatorTest {
         assertThat(live("es").getMetadata().getResourceVersion()).isEqualTo(version);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void lostMastersAreReportedWithASnapshotThatHasNoResource() {
         keepVolume("data");

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +37,7 @@ class RepositoryCredentialsApiServerTest extends BackupTest {
         becomes(SnapshotRepository.class, "offsite", "Ready", "False ClusterNotFormed");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void identitiesReachThePodsIfTheVersionHasThem() {
         create("es", SMALL);
@@ -77,6 +80,7 @@ class RepositoryCredentialsApiServerTest extends BackupTest {
         });
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             s3: {bucket: one, credentials: {type: PodIdentity, roleArn: role}}                              | roleArn has no effect with type PodIdentity

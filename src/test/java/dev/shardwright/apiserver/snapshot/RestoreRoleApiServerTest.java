@@ -10,9 +10,11 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A running Restore can set index settings back also if its cluster has no SnapshotRepository any more. */
@@ -45,6 +47,7 @@ class RestoreRoleApiServerTest extends OperatorTest {
         patiently().until(() -> !mayChangeIndices());
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theRoleEndsWhenTheRestoreIsGone() {
         write(running("es"));
@@ -54,6 +57,7 @@ class RestoreRoleApiServerTest extends OperatorTest {
         patiently().until(() -> !mayChangeIndices());
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aRestoreIntoAnotherClusterGivesNoRole() {
         write(running("https://es"));

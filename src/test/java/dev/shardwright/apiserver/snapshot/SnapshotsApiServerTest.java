@@ -8,6 +8,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.FakeSearch;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.status.Conditions;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Repositories and snapshots of an external cluster, with a real API server and operator restarts. */
@@ -35,6 +37,7 @@ class SnapshotsApiServerTest extends OperatorTest {
         search.close();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void repositoryIsRegisteredAndVerified() {
         repository("backups", "");
@@ -100,6 +103,7 @@ class SnapshotsApiServerTest extends OperatorTest {
         assertThat(writes(mark)).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void runningSnapshotIsCancelledByItsDeletion() {
         search.finishes(false);
@@ -130,6 +134,7 @@ class SnapshotsApiServerTest extends OperatorTest {
     }
 
     /** A finalizer does not wait forever for an unreachable cluster. */
+    @Tag(SuiteShare.FULL)
     @Test
     void deletionEndsWhenTheClusterIsGone() {
         search.finishes(false);
@@ -150,6 +155,7 @@ class SnapshotsApiServerTest extends OperatorTest {
         assertThat(events("backups")).contains("LeftBehind");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void unauthorizedRequestsAreReported() {
         search.locked.set(true);

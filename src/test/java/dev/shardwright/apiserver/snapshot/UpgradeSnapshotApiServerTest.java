@@ -15,11 +15,13 @@ import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.UpgradeFixtures;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The snapshot before an upgrade, with the operator's real role. No Elasticsearch answers, so the test creates it. */
@@ -99,6 +101,7 @@ class UpgradeSnapshotApiServerTest extends OperatorTest {
                 .hasMessageContaining("It may not be usable: see status.upgradeSnapshot.message");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void heldUpgradeSaysThatItWithholdsACorrectedKey() {
         String keys = "secureSettings: [{secretName: keys}]\n";

@@ -13,6 +13,7 @@ import dev.shardwright.cli.convert.text.Documents;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.plan.Planner;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -203,8 +204,8 @@ class ConverterTest {
                 .getFirst()
                 .valueStream()
                 .toList();
-        for (ObjectNode object :
-                documents.stream().flatMap(ConverterTest::objects).toList()) {
+        for (ObjectNode object : SuiteShare.oneIn(
+                8, documents.stream().flatMap(ConverterTest::objects).toList())) {
             for (String key :
                     object.propertyStream().map(field -> field.getKey()).toList()) {
                 JsonNode original = object.get(key);

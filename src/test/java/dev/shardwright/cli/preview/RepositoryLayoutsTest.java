@@ -40,12 +40,12 @@ class RepositoryLayoutsTest {
     static List<Path> samples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("samples"))) {
             List<Path> samples = new ArrayList<>();
-            for (Path file : files.toList()) {
+            for (Path file : files.sorted().toList()) {
                 if (Files.isDirectory(file) || Files.readString(file).contains("\napiVersion: shardwright.dev/")) {
                     samples.add(file);
                 }
             }
-            return samples;
+            return SuiteShare.oneIn(4, samples);
         }
     }
 

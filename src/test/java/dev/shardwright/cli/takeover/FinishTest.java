@@ -8,6 +8,7 @@ import dev.shardwright.cli.takeover.objects.HelmReleases;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.ObjectJson;
 import dev.shardwright.cli.takeover.source.Source;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -325,6 +327,7 @@ class FinishTest {
         assertThat(titles(world)).contains("Service shop-es-default");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "the release has more: {0}")
     @ValueSource(booleans = {false, true})
     @DisplayName("after the StatefulSet was deleted, the records of its release go unless the release has more")
@@ -339,6 +342,7 @@ class FinishTest {
         assertThat(world.api.all(Kind.CLAIM)).hasSize(3);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "after {0} writes")
     @ValueSource(ints = {0, 12})
     @DisplayName("it does nothing before the takeover has ended")

@@ -11,6 +11,7 @@ import dev.shardwright.cli.takeover.TakeoverRequest.Mode;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.ObjectJson;
 import dev.shardwright.cli.takeover.preflight.ChoicesBuilder;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -116,6 +118,7 @@ class KibanaTakeoverTest {
         assertThat(KibanaWorld.keptKeys(api).at("/metadata/ownerReferences")).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void inARollingTakeoverKibanaOfEckKeepsItsCertificateAndNeedsNoNameOfEck() {
         fullStop = false;
@@ -135,6 +138,7 @@ class KibanaTakeoverTest {
                 .contains("ECK's Kibana search/shop cannot log in to the new nodes. It is unavailable");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void kibanaInAnotherNamespaceGetsAUserOfTheCluster() {
         FakeKubernetes api = source(Fixture.ECK, "web", KEY_OF_ECK, text -> text);
@@ -156,6 +160,7 @@ class KibanaTakeoverTest {
                 .contains(user.name());
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(strings = {HERE, "web"})
     void printedResourcesCanBeEditedAndGivenBack(String namespace) {
@@ -218,6 +223,7 @@ class KibanaTakeoverTest {
                 Arguments.of("Bitnami's file", Fixture.ELASTIC_CHART, bitnami));
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "{0}")
     @MethodSource("places")
     void keyComesFromThePlaceThatKibanaPrefers(String place, Fixture fixture, UnaryOperator<String> change) {
@@ -246,6 +252,7 @@ class KibanaTakeoverTest {
         assertThat(kibanas.behind(api, "ui-kibana")).singleElement().asString().matches("new .{64}");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void twoKibanasShareTheFirstKeyAndCanStillReadWithTheSecond() {
         FakeKubernetes api = source(Fixture.ELASTIC_CHART, HERE, KEY, text -> text);
@@ -338,6 +345,7 @@ class KibanaTakeoverTest {
         ends(world.run(Mode.RUN, Goal.FINISH), ExitCode.REFUSED);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutKibanaOnlyTheKeysAreSaved() {
         FakeKubernetes api = eck();
@@ -375,6 +383,7 @@ class KibanaTakeoverTest {
         assertThat(world.output()).contains("You may not list secrets in namespace web, where ECK has a Kibana");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             shardwright.dev/v1alpha1 | Kibana     | shop        | {clusterRef: {name: shop}}  | does not have the encryption keys
@@ -393,6 +402,7 @@ class KibanaTakeoverTest {
         assertThat(world.output()).contains(message);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void versionThatTheOperatorRefusesIsAnObstacle() {
         source(Fixture.ELASTIC_CHART, HERE, KEY, text -> text.replace(Fixture.VERSION, "8.19.99"));

@@ -20,6 +20,7 @@ import dev.shardwright.cli.takeover.objects.ObjectJson;
 import dev.shardwright.cli.takeover.plan.Cleanup;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord;
 import dev.shardwright.operator.Main;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -101,6 +102,7 @@ class TakeoverApiServerTest {
                         .json())));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the main class reports a node that it cannot reach, and prints no log of a library")
     void unreachableNode() throws IOException, InterruptedException {
@@ -147,6 +149,7 @@ class TakeoverApiServerTest {
         assertThat(kubernetes.list(Kind.CLUSTER)).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a kind that is not installed has no objects, also for a user who may not list it")
     void forbiddenKinds() {
@@ -161,6 +164,7 @@ class TakeoverApiServerTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("it finds the last warning of an object")
     void lastWarning() {
@@ -267,6 +271,7 @@ class TakeoverApiServerTest {
                 .doesNotContainAnyElementsOf(Cleanup.OWNER_LABELS_OF_ECK);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a context that does not exist is not replaced by the current one")
     void unknownContext() {

@@ -20,6 +20,7 @@ import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.status.ClusterStatusFactory;
 import dev.shardwright.cluster.status.ReconcileResult;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +118,7 @@ class ClusterLicenseTest {
                 .isPresent());
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"-9, -1, expired on 2026-04-30", "2, 9, begins only on 2026-05-03"})
     void licenseOfAnotherTimeIsNamedAndNotSent(int start, int end, String text) {
@@ -158,6 +161,7 @@ class ClusterLicenseTest {
         assertThat(warning()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void restartOfTheOperatorWritesNothing(boolean verifies) {
@@ -172,6 +176,7 @@ class ClusterLicenseTest {
         assertThat(written).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"basic, 5", "trial, 240", "platinum, 240"})
     void withoutTheFieldALicenseIsOnlyRead(String type, int mostReads) {
@@ -268,6 +273,7 @@ class ClusterLicenseTest {
         assertThat(server.sent).containsExactly("first");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"TIMED_OUT, false", "NO_MASTER, false", "BUSY, false", "BLOCKED, true", "FORBIDDEN, true"})
     void failedUploadIsRepeatedAndNamedUnlessItEndsByItself(FailureKind kind, boolean isNamed) {

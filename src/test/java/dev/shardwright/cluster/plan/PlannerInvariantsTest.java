@@ -17,6 +17,7 @@ import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.plan.problems.StuckPods;
 import dev.shardwright.cluster.plan.rules.NodeRule;
+import dev.shardwright.times.SuiteShare;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** No plan for a random cluster violates a guarantee. The seed is fixed, and a failure names its round. */
 @Tag("simulation")
 class PlannerInvariantsTest {
-    private static final int ROUNDS = 3000;
+    private static final int ROUNDS = SuiteShare.ALL ? 3000 : 600;
 
     private static final class RandomCluster {
         final int masters;
@@ -123,6 +124,7 @@ class PlannerInvariantsTest {
     }
 
     /** Shows that the test can fail. */
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @EnumSource(
             value = NodeRule.class,
@@ -159,8 +161,8 @@ class PlannerInvariantsTest {
             assertRemovalsAreSafe(cluster, removed, where);
             assertVotesAreSafe(plan, where);
         }
-        assertThat(restarts).as("the rounds contain enough changes").isGreaterThan(100);
-        assertThat(removals).as("the rounds contain enough changes").isGreaterThan(100);
+        assertThat(restarts).as("the rounds contain enough changes").isGreaterThan(ROUNDS / 30);
+        assertThat(removals).as("the rounds contain enough changes").isGreaterThan(ROUNDS / 30);
     }
 
     private static List<NodePlan> unblocked(Plan plan, Intent intent) {

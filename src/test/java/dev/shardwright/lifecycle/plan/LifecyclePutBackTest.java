@@ -7,6 +7,7 @@ import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.lifecycle.LifecycleWorld;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ class LifecyclePutBackTest {
     @ParameterizedTest
     @EnumSource(SimulatedResource.PutBack.class)
     void deletesOnlyWhatTheSnapshotHas(SimulatedResource.PutBack how) {
-        for (int request = 1; request < 60; request++) {
+        for (int request = 1; request < 60; request += SuiteShare.step(3)) {
             LifecycleWorld world = new LifecycleWorld(LifecycleWorld.ALL_RULES);
             world.storesJson = false;
             world.add(OLD, 3);

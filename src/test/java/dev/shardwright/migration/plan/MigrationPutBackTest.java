@@ -14,6 +14,7 @@ import dev.shardwright.migration.MigrationMarks;
 import dev.shardwright.migration.Migrations;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.snapshot.FakeMarks;
+import dev.shardwright.times.SuiteShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -275,7 +276,7 @@ class MigrationPutBackTest {
     void neverCopiesOverTheTargetAndLeavesNoBlockUnreported(PutBack how) {
         Set<String> results = new TreeSet<>();
         boolean wasFinished = false;
-        for (int request = 1; !wasFinished; request++) {
+        for (int request = 1; !wasFinished; request += SuiteShare.step(5)) {
             ControlledMigration world = migration();
             world.operator.stopAfterRequests(request);
             wasFinished = world.migrate() && world.complete();

@@ -8,9 +8,11 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
 import dev.shardwright.server.Site;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients find that use a pattern, a role or the name of the old index, while an alias moves. */
@@ -64,6 +66,7 @@ class ClientsOfACopyTest {
         return hits.findValuesAsText("_index");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void printedRequestsBeginWithAnEmptyIndex(Site given) {
         fillFirstIndex(given);

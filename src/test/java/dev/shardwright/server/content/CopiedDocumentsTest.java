@@ -8,11 +8,13 @@ import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
 import dev.shardwright.server.Site;
+import dev.shardwright.times.SuiteShare;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After copyFrom, versions and vectors give the answers of the old index. */
@@ -107,6 +109,7 @@ class CopiedDocumentsTest {
                 .isTrue();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void numbersThatBecomeAVectorAreStillReturnedAsTheyWereSent(Site site) {
         String name = site.name("floats");
@@ -118,6 +121,7 @@ class CopiedDocumentsTest {
         assertThat(site.elastic().get("/" + name + "/_source/0")).hasToString("{\"v\":[0.123456789012,1,1]}");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void exactVectorsCanBeGivenUp(Site site) {
         Assumptions.assumeTrue(isAtLeast(site, 9, 2), "earlier versions always store vectors as they were sent");

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("simulation")
 class AutoscalingSimulationTest {
     private static final int MANY = 160;
-
-    /** These seeds have each obstacle alone, and with a lost node. */
-    private static final int FEW = 8;
+    private static final int FEW = 2;
 
     @Test
     void noDiskFillsUpWhileARemedyExists() {

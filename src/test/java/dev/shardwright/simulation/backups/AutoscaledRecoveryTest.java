@@ -13,6 +13,7 @@ import dev.shardwright.simulation.NoOperatorLog;
 import dev.shardwright.simulation.kubernetes.StorageClass;
 import dev.shardwright.simulation.kubernetes.StorageClass.Growth;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Duration;
 import java.util.List;
@@ -121,6 +122,7 @@ class AutoscaledRecoveryTest {
         assertThat(volumesAtRestore()).containsExactly(volumes.split(" ", -1));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theRestoreWaitsForSlowVolumes() {
         apply(LIMITS, GROWN);
@@ -141,6 +143,7 @@ class AutoscaledRecoveryTest {
         assertThat(status().autoscaling().getFirst().lowSince()).isNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anUnneededNodeIsRemovedAfterwards() {
         apply(LIMITS, GROWN);
@@ -170,6 +173,7 @@ class AutoscaledRecoveryTest {
         assertThat(volumesAtRestore()).containsExactly("1Gi");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theRecoveryPointWarnsOnlyWhileALimitIsBelowTheVolumes() {
         apply(LIMITS, "data=1x5Gi");
@@ -186,6 +190,7 @@ class AutoscaledRecoveryTest {
         assertThat(pointAfterAMinute().action()).isNull();
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @EnumSource(names = {"NOT_EXPANDABLE", "INFEASIBLE"})
     void theRecoveryPointWarnsOfVolumesThatDoNotGrow(Growth growth) {
@@ -200,6 +205,7 @@ class AutoscaledRecoveryTest {
         assertThat(pointAfterAMinute().action()).contains("its volumes do not grow", "set storage.size: ");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aSnapshotWithoutSizesIsMentionedWithoutAnAlert() {
         apply(LIMITS, null);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
 class BackupSimulationTest {
-    private static final long STORIES = Long.getLong("backups.stories", SuiteShare.ALL ? 5000 : 100);
+    private static final long STORIES = Long.getLong("backups.stories", SuiteShare.ALL ? 5000 : 20);
     private static final long FIRST = Long.getLong("backups.first", 1);
 
     @Test

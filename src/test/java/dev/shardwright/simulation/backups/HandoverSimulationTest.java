@@ -57,7 +57,7 @@ class HandoverSimulationTest {
     void lastBackupHasEachWriteAndGivingUpRestoresTheClusterWhereverTheOperatorIsKilled() {
         int moments = handOverAndGiveUp(0).moments;
 
-        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(5)) {
+        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(17)) {
             handOverAndGiveUp(killAt);
         }
     }

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(NoOperatorLog.class)
 @Execution(ExecutionMode.CONCURRENT)
 class RecoverySimulationTest {
-    /** Most writes are the same in all plots, so {@code make test} divides the moments among them. */
+    /** Most writes are the same in all plots, so {@code make test} divides a share of the moments among them. */
     @ParameterizedTest
     @EnumSource
     void operatorIsKilledAtEachWrite(Plot plot) {
         int moments = new RecoveryStory(plot, 0).simulate().moments.size();
         List<Plot> plots = SuiteShare.ALL ? List.of(plot) : List.of(Plot.values());
-        for (int killAt = 1 + plots.indexOf(plot); killAt <= moments; killAt += plots.size()) {
+        for (int killAt = 1 + plots.indexOf(plot); killAt <= moments; killAt += plots.size() * SuiteShare.step(4)) {
             assertThat(new RecoveryStory(plot, killAt).simulate().moments).hasSizeGreaterThanOrEqualTo(killAt);
         }
     }
@@ -43,6 +43,7 @@ class RecoverySimulationTest {
         assertThat(new RecoveryStory(Plot.Undisturbed, 0).beginsWith(basic)).isEqualTo(!isPending);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @EnumSource
     void userCanStopLifecyclesAfterwards(Plot plot) {

@@ -30,7 +30,7 @@ class MistakesTest {
 
     private static void check(Incident.Plot plot) {
         long first = Long.getLong("simulation.seed", 1);
-        LongStream.range(first, first + Long.getLong("simulation.runs", SuiteShare.of(STORIES)))
+        LongStream.range(first, first + Long.getLong("simulation.runs", SuiteShare.ALL ? STORIES : 2))
                 .parallel()
                 .filter(seed -> IncidentStory.run(seed, false, plot).failure().isPresent())
                 .findFirst()

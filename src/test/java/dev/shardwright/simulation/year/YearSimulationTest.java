@@ -27,11 +27,9 @@ class YearSimulationTest {
 
     static Stream<Usage> usages() {
         String wanted = System.getProperty("year.usage");
-        List<Usage> all = Usages.all();
-        return all.stream()
-                .filter(usage -> wanted == null
-                        ? SuiteShare.has(all.indexOf(usage), 4)
-                        : usage.name().contains(wanted));
+        return wanted == null
+                ? SuiteShare.oneIn(21, Usages.all()).stream()
+                : Usages.all().stream().filter(usage -> usage.name().contains(wanted));
     }
 
     @ParameterizedTest(name = "{0}")

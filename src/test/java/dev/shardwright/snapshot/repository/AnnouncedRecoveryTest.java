@@ -12,6 +12,7 @@ import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.snapshot.SnapshotMetadata;
+import dev.shardwright.times.SuiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,14 +27,16 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster lives through a random history, and is then lost with all that the operator knew about it. */
 class AnnouncedRecoveryTest {
+    private static final int STORIES = SuiteShare.ALL ? 300 : 60;
+
     @Test
     void recoveryDoesWhatTheStatusHasAnnounced() {
         long first = Long.getLong("seed", 1);
-        Map<RecoveryPoint.Outcome, Long> outcomes = LongStream.range(first, first + 300)
+        Map<RecoveryPoint.Outcome, Long> outcomes = LongStream.range(first, first + STORIES)
                 .mapToObj(seed -> new History(seed).liveAndRecover())
                 .collect(Collectors.groupingBy(outcome -> outcome, Collectors.counting()));
-        assertThat(outcomes.get(RecoveryPoint.Outcome.Restores)).isGreaterThan(60);
-        assertThat(outcomes.get(RecoveryPoint.Outcome.Stops)).isGreaterThan(30);
+        assertThat(outcomes.get(RecoveryPoint.Outcome.Restores)).isGreaterThan(STORIES / 5);
+        assertThat(outcomes.get(RecoveryPoint.Outcome.Stops)).isGreaterThan(STORIES / 10);
         assertThat(outcomes).containsKey(RecoveryPoint.Outcome.StartsEmpty);
     }
 

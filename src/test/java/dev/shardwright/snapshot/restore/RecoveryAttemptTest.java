@@ -17,6 +17,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.recovery.RecoveryPause;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreFromBucketTest;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -167,7 +168,7 @@ class RecoveryAttemptTest {
 
     @Test
     void killAtAnyRequestGivesTheSameResult() {
-        for (int requests = 1; ; requests++) {
+        for (int requests = 1; ; requests += SuiteShare.step(5)) {
             world = world();
             world.stored().persistentSettings.put("cluster.routing.allocation.enable", new TextNode("none"));
             stored("a").settings.putAll(Map.of("index.blocks.read_only", "true", "index.blocks.read", "true"));

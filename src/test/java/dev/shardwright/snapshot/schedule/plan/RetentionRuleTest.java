@@ -14,6 +14,7 @@ import dev.shardwright.cli.preview.Verdicts;
 import dev.shardwright.cli.preview.outlook.RetentionPreview;
 import dev.shardwright.snapshot.schedule.Scene;
 import dev.shardwright.snapshot.schedule.plan.ScheduleChange.DeleteSnapshot;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -302,6 +304,7 @@ class RetentionRuleTest {
         assertThat(deleted(scene)).containsExactly(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void anEditThatIsHarmlessInItsPreviewDeletesNothingMore() {
         Map<JsonNode, List<Integer>> results = new LinkedHashMap<>();
