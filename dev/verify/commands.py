@@ -4,20 +4,16 @@ import re
 from collections import defaultdict
 from pathlib import Path
 
-from suite import read_list
-
+# ArchitectureTest checks that the operator uses nothing in these folders.
+COMMANDS = ("src/main/java/dev/shardwright/cli/", "src/main/resources/dev/shardwright/command-line/")
 # A test runs a command through Main, with java -jar, or through the launcher of the kubectl plugin, which needs the jar.
 RUNS_COMMAND = r"\bMain\b|(?<![\w-])-jar\b|SHARDWRIGHT_JAR|shardwright\.jar"
 QUALIFIED_NAME = re.compile(r"\b((?:[a-z]\w*\.)+)([A-Z]\w*|\*)")
 
 
-def command_paths(clone: Path) -> tuple[str, ...]:
-    return tuple(read_list(clone / "dev/verify/commands.txt"))
-
-
 def users_of_commands(clone: Path, code: dict[Path, str], loaded_by_junit: set[str]) -> set[str]:
     """Resolves names by package: unit tests of the commands have helpers with the same names as the harness."""
-    names = [re.sub(r"^src/main/(java|resources)/", "", path).rstrip("/") for path in command_paths(clone)]
+    names = [re.sub(r"^src/main/(java|resources)/", "", path).rstrip("/") for path in COMMANDS]
     # This also finds the declaration of a package, whose classes a test can use without an import.
     use = re.compile("|".join([RUNS_COMMAND, *(name.replace("/", "[./]") + r"\b" for name in names)]))
     packages = {file: "".join(part + "." for part in file.relative_to(clone).parts[3:-1]) for file in code}

@@ -5,7 +5,7 @@ from collections import defaultdict
 from functools import cached_property
 from pathlib import Path
 
-from commands import command_paths, users_of_commands
+from commands import COMMANDS, users_of_commands
 
 TEST_OR_PAGE = re.compile(r"src/(?:e2e|test)/java/(?:.*/)?(\w+Test)\.java|(?:docs/(?:.*/)?|dev/)?([\w-]+\.md)")
 COMMENT_LINES = re.compile(r"^ *(?://.*|/\*\*\s(?s:.*?)\*/)", re.MULTILINE)
@@ -32,7 +32,6 @@ SCRIPTS = {
 class Inputs:
     def __init__(self, clone: Path) -> None:
         self.clone = clone
-        self.commands = command_paths(clone)
 
     def affect(self, name: str, files: list[str]) -> bool:
         if not files:
@@ -41,7 +40,7 @@ class Inputs:
         for file in files:
             if match := TEST_OR_PAGE.fullmatch(file):
                 changed |= {match[1]} if match[1] else {match[2], EACH_PAGE}
-            elif file.startswith(self.commands):
+            elif file.startswith(COMMANDS):
                 # A script can run a command in ways that no pattern finds.
                 if name in SCRIPTS or name in self.users_of_commands:
                     return True

@@ -28,6 +28,7 @@ import dev.shardwright.api.snapshot.BackupReason;
 import dev.shardwright.api.snapshot.Restore;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Checks the layers in docs/architecture.md, and that plans, rules and desired objects are pure functions. */
 @AnalyzeClasses(packages = "dev.shardwright", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -47,6 +49,9 @@ class ArchitectureTest {
             "dev.shardwright.base.capacity",
             "dev.shardwright.base.integrity",
             "dev.shardwright.cli.convert",
+            "dev.shardwright.cli.preview.outlook",
+            "dev.shardwright.cli.sizing.calculation",
+            "dev.shardwright.cli.validation",
             "dev.shardwright.cli.takeover.preflight",
             "dev.shardwright.cluster.autoscaling",
             "dev.shardwright.snapshot.catalog",
@@ -59,6 +64,13 @@ class ArchitectureTest {
                     Stream.of("dev.shardwright..plan", "dev.shardwright..resources"), OTHER_PURE_PACKAGES.stream())
             .map(name -> name + "..")
             .toArray(String[]::new));
+
+    /** A takeover and the copy Job send requests that the operator does not need. */
+    private static final String[] CLIENTS = {
+        "dev.shardwright.base.elasticsearch..",
+        "dev.shardwright.cli.takeover.client",
+        "dev.shardwright.migration.documents.worker.client"
+    };
 
     /** Otherwise, renaming a package would end its check. */
     @ArchTest
@@ -84,7 +96,7 @@ class ArchitectureTest {
                     .or(
                             nameMatching(
                                     "dev[.]shardwright[.].*(KubernetesApi|Applier|EventWriter|TargetClusters?|References|Workflows|Reconciler)"))
-                    .or(resideInAPackage("dev.shardwright.base.elasticsearch..")
+                    .or(resideInAnyPackage(CLIENTS)
                             .and(DescribedPredicate.describe(
                                     "talk to Elasticsearch",
                                     c -> c.getSimpleName().startsWith("Http")
@@ -237,6 +249,58 @@ class ArchitectureTest {
         return Stream.concat(layers.stream(), Stream.of(more)).toArray(String[]::new);
     }
 
+    private static final Predicate<String> OF_COMMANDS_OR_JOB =
+            Pattern.compile("^(cli|command-line|migration/documents/worker)/").asPredicate();
+
+    /** The API is left out: it is the same for all who read a resource. */
+    @Test
+    void whatOnlyCommandsOrTheCopyJobUseLivesWithThem() throws IOException {
+        ClassReferences all = ClassReferences.read();
+        Set<String> ofTools =
+                all.reachedFrom(all.classes().filter(OF_COMMANDS_OR_JOB).toList(), any -> true);
+        // The operator begins at classes that no tool reaches, such as Main and the reconcilers.
+        Set<String> ofOperator = all.reachedFrom(
+                all.classes().filter(name -> !ofTools.contains(name)).toList(), OF_COMMANDS_OR_JOB.negate());
+
+        assertThat(ofOperator).contains("base/util/Json");
+        assertThat(ofTools.stream()
+                        .filter(OF_COMMANDS_OR_JOB.negate())
+                        .filter(name -> !name.startsWith("api/") && !ofOperator.contains(name)))
+                .as("classes that belong into cli or migration.documents.worker")
+                .isEmpty();
+    }
+
+    /** After a change of the commands, make verify keeps the passes of the tests that run only the operator. */
+    @Test
+    void theOperatorUsesNoCommandAndNothingOfTheCopyJob() throws IOException {
+        ClassReferences all = ClassReferences.read();
+
+        assertThat(all.classes().filter(OF_COMMANDS_OR_JOB.negate()).flatMap(name -> all.byClass().get(name).stream()
+                        .filter(OF_COMMANDS_OR_JOB)
+                        .map(used -> name + " uses " + used)))
+                .containsExactly(
+                        "operator/Main uses cli/command/RootCommand",
+                        "operator/Main uses cli/terminal/Terminal",
+                        "operator/Main uses migration/documents/worker/CopyDocumentsCommand");
+    }
+
+    /** The operator would load such a class without a reference to it. */
+    @ArchTest
+    static final ArchRule noFrameworkDiscoversACommand = noClasses()
+            .that()
+            .resideInAPackage("dev.shardwright.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "jakarta..",
+                    "io.quarkus..",
+                    "io.quarkiverse..",
+                    "io.smallrye..",
+                    "io.javaoperatorsdk..",
+                    "org.eclipse.microprofile..")
+            .orShould()
+            .beAssignableTo(CustomResource.class);
+
     /** You can review them alone. */
     @ArchTest
     static final ArchRule certificatesAndCalculationsKnowNoResource = noClasses()
@@ -290,7 +354,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theTransportIsInternalToTheClient = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.shardwright.base.elasticsearch..")
+            .resideOutsideOfPackages(CLIENTS)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -313,7 +377,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheClientSendsRequestsToElasticsearch = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.shardwright.base.elasticsearch..")
+            .resideOutsideOfPackages(CLIENTS)
             .and()
             // It talks only to the unix socket of kubectl.
             .doNotHaveSimpleName("KubectlProxy")

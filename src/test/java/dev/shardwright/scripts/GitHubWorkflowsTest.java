@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -17,6 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What the workflows select and use. make lint checks their syntax. */
 class GitHubWorkflowsTest {
@@ -59,13 +60,15 @@ class GitHubWorkflowsTest {
     }
 
     private static List<Path> endToEndClasses() {
-        return new ClassFileImporter()
-                .importPackages("dev.shardwright.e2e").stream()
-                        .filter(type -> type.getAllMethods().stream()
-                                .anyMatch(method -> method.isMetaAnnotatedWith(Testable.class)))
-                        .map(JavaClass::getName)
-                        .map(name -> Path.of(name.replace('.', '/')))
-                        .toList();
+        return ReflectionSupport.streamAllClassesInPackage(
+                        "dev.shardwright.e2e",
+                        type -> !AnnotationSupport.findAnnotatedMethods(
+                                        type, Testable.class, HierarchyTraversalMode.TOP_DOWN)
+                                .isEmpty(),
+                        name -> true)
+                .map(Class::getName)
+                .map(name -> Path.of(name.replace('.', '/')))
+                .toList();
     }
 
     @Test

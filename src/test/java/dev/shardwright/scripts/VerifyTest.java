@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(SuiteShare.FULL)
 class VerifyTest {
     private static final Path PROGRAM = Path.of("dev/verify/verify.py").toAbsolutePath();
-    private static final String COMMAND = "src/main/java/shop/cli/Print.java";
+    private static final String COMMAND = "src/main/java/dev/shardwright/cli/Print.java";
     private static final String PRODUCT = "src/main/java/Product.java";
     private static final List<String> ALL = List.of("one", "two", "ATest", "BTest");
 
@@ -94,23 +94,22 @@ class VerifyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nothing()                         | one fuzz
-            import shop.client.Print;         | one fuzz
-            Fixture.ofTheHarness()            | one fuzz
-            import shop.cli.Print;            | one fuzz ATest
-            import static unit.Fixture.print; | one fuzz ATest
-            import unit.*;                    | one fuzz ATest
-            run(Main.class)                   | one fuzz ATest
-            run("java", "-jar", jar)          | one fuzz ATest
-            set("SHARDWRIGHT_JAR", jar)       | one fuzz ATest
+            nothing()                             | one fuzz
+            import dev.shardwright.client.Print;  | one fuzz
+            Fixture.ofTheHarness()                | one fuzz
+            import dev.shardwright.cli.Print;     | one fuzz ATest
+            import static unit.Fixture.print;     | one fuzz ATest
+            import unit.*;                        | one fuzz ATest
+            run(Main.class)                       | one fuzz ATest
+            run("java", "-jar", jar)              | one fuzz ATest
+            set("SHARDWRIGHT_JAR", jar)           | one fuzz ATest
             """)
     void aChangeOfACommandRepeatsTheChecksAndTheClassesThatUseOne(String helper, String repeated) throws Exception {
         scripts.script("project/dev/verify/checks.txt", "one make one\nfuzz make fuzz\n");
         scripts.script("project/Makefile", "fuzz:\n\tmvn -Dtest=FuzzTest\n");
-        scripts.script("project/dev/verify/commands.txt", "src/main/java/shop/cli/");
         scripts.script("project/src/e2e/java/ATest.java", "Helper.call()");
         scripts.script("project/src/e2e/java/Helper.java", helper);
-        scripts.script("project/src/test/java/unit/Fixture.java", "import shop.cli.Print;");
+        scripts.script("project/src/test/java/unit/Fixture.java", "import dev.shardwright.cli.Print;");
         commit();
         runs("");
 
@@ -120,24 +119,18 @@ class VerifyTest {
     }
 
     @Test
-    void aChangeBesideTheCommandsOrOfTheirListRepeatsEverything() throws Exception {
-        scripts.script("project/dev/verify/commands.txt", "src/main/java/shop/cli/");
-        commit();
+    void aChangeBesideTheCommandsRepeatsEverything() throws Exception {
         runs("");
 
         change(COMMAND);
-        change("src/main/java/shop/client/Print.java");
-        assertThat(runs("")).isEqualTo(ALL);
-
-        change("dev/verify/commands.txt");
+        change("src/main/java/dev/shardwright/client/Print.java");
         assertThat(runs("")).isEqualTo(ALL);
     }
 
     @Test
     void aCommandThatAListenerOfAllTestsUsesRepeatsEverything() throws Exception {
-        scripts.script("project/dev/verify/commands.txt", "src/main/java/shop/cli/");
         scripts.script("project/src/test/resources/META-INF/services/listeners", "unit.Listener");
-        scripts.script("project/src/test/java/unit/Listener.java", "import shop.cli.Print;");
+        scripts.script("project/src/test/java/unit/Listener.java", "import dev.shardwright.cli.Print;");
         commit();
         runs("");
 

@@ -1,6 +1,6 @@
 /**
- * Sends requests: the choice of a node, the time limits, and the translation of errors. Only {@code base.elasticsearch}
- * may use it.
+ * Sends requests: the choice of a node, the time limits, and the translation of errors. Only the clients of
+ * Elasticsearch may use it.
  *
  * <p>Begin at {@link ClusterClient}. {@link NodeClient} sends one request, and {@link Limits} has the timeouts.
  */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param before our resources as they are stored. A verdict can depend on others in the namespace
  */
 public record VerdictRule(ResourceId id, Map<ResourceId, JsonNode> before, Map<ResourceId, JsonNode> after) {
-    private static final JsonNode TABLE = Kinds.document("/dev/shardwright/verdicts.yaml");
+    private static final JsonNode TABLE = Kinds.document("/dev/shardwright/command-line/verdicts.yaml");
     private static final JsonNode UNSET = MissingNode.getInstance();
     private static final Map<String, Predicate<String>> PATTERNS = new ConcurrentHashMap<>();
 
