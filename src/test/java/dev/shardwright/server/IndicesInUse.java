@@ -46,11 +46,6 @@ public class IndicesInUse {
         this.wait = wait;
     }
 
-    /** Only with our plugin does the cluster get the index of the geoip databases. */
-    public static void fill(Site site) {
-        new IndicesInUse(site.elastic(), site::until).createAll(Distribution.hasModule(NeedsModules.TEST_PLUGIN));
-    }
-
     /** Shrunk, hidden, closed, blocked and system indices, and data streams. */
     protected final void createAll(boolean hasTestPlugin) {
         api.send("PUT", "/_security/role/shop", "{\"cluster\": [\"monitor\"]}");

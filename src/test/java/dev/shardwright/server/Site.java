@@ -101,6 +101,11 @@ public final class Site implements UserResources, AutoCloseable {
         return connect(CLUSTER);
     }
 
+    /** Creates the {@link IndicesInUse}. Only with our plugin does the cluster get the index of the geoip databases. */
+    public void addIndicesInUse() {
+        new IndicesInUse(elastic(), this::until).createAll(Distribution.hasModule(NeedsModules.TEST_PLUGIN));
+    }
+
     /** The superuser of a second server. The first call starts it, and makes it the ElasticCluster {@value #OTHER}. */
     public ServerClient other() {
         return connect(OTHER);

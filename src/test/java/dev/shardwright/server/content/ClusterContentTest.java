@@ -91,7 +91,7 @@ class ClusterContentTest {
     }
 
     private void eachIndexOfAClusterInUseCanBeAdopted() {
-        IndicesInUse.fill(site);
+        site.addIndicesInUse();
         site.apply("ClusterContent", "in-use", """
                 clusterRef: {name: es}
                 existing: Adopt

@@ -39,7 +39,7 @@ class DeletedAndPartialRestoreTest {
                 "SnapshotRepository",
                 "backups",
                 "clusterRef: {name: es}\nfs: {location: " + site.folder("backups") + "}");
-        IndicesInUse.fill(site);
+        site.addIndicesInUse();
         ServerClient api = site.elastic();
         api.index("logs", LOGS);
         site.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");

@@ -9,7 +9,6 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
-import dev.shardwright.server.IndicesInUse;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
 import dev.shardwright.server.Site;
@@ -46,7 +45,7 @@ class RealIndicesTest {
                 "SnapshotRepository",
                 "backups",
                 "clusterRef: {name: es}\nfs: {location: " + site.folder("backups") + "}");
-        IndicesInUse.fill(site);
+        site.addIndicesInUse();
         api = site.elastic();
         site.await(SnapshotRepository.class, "backups", "Ready", "True", "Verified");
     }

@@ -10,7 +10,6 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.VerificationResult;
-import dev.shardwright.server.IndicesInUse;
 import dev.shardwright.server.NeedsModules;
 import dev.shardwright.server.ServerClient;
 import dev.shardwright.server.ServerTest;
@@ -35,7 +34,7 @@ class RestoreCoverageTest {
     @BeforeAll
     static void cluster(Site given) {
         site = given;
-        IndicesInUse.fill(site);
+        site.addIndicesInUse();
         api = site.elastic();
         site.apply(
                 "SnapshotRepository",

@@ -1,12 +1,12 @@
-package dev.shardwright.base.elasticsearch;
+package dev.shardwright.cli.takeover.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.base.elasticsearch.TestServer;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.target.Trust;
-import dev.shardwright.cli.takeover.client.HttpTakeover;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
