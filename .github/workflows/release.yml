@@ -1,4 +1,4 @@
-# Publishes a release when a tag such as v0.1.0 is pushed: an image for two processors, the Helm chart, the plugin for each system, and the files of dev/release.
+# Publishes a release when a tag such as v0.1.0 is pushed: an image for two processors, the Helm charts, the plugin for each system, and the files of dev/release.
 # This workflow needs GitHub and has never run: try it in a fork before the first release.
 name: Release
 
@@ -161,21 +161,25 @@ jobs:
           digest=$(docker buildx imagetools inspect "$IMAGE:${TAG#v}" --format '{{json .Manifest.Digest}}' | tr -d '"')
           echo "digest=$digest" >>"$GITHUB_OUTPUT"
 
-      - name: Publish the chart
-        id: chart
+      - name: Publish the charts
+        id: charts
         run: |
-          helm push target/release/shardwright-*.tgz "oci://${IMAGE%/*}/charts" 2>&1 | tee push.log
-          digest=$(sed -n 's/^Digest: //p' push.log)
-          echo "digest=${digest:?helm push printed no digest}" >>"$GITHUB_OUTPUT"
+          for chart in shardwright shardwright-cluster; do
+            helm push "target/release/$chart-${TAG#v}.tgz" "oci://${IMAGE%/*}/charts" 2>&1 | tee push.log
+            digest=$(sed -n 's/^Digest: //p' push.log)
+            echo "$chart=${digest:?helm push printed no digest}" >>"$GITHUB_OUTPUT"
+          done
 
       # Keyless: the signatures name this workflow. To verify them: docs/helm.md#verify-a-release
-      - name: Sign the image, the chart and the checksums
+      - name: Sign the image, the charts and the checksums
         env:
           IMAGE_DIGEST: ${{ steps.image.outputs.digest }}
-          CHART_DIGEST: ${{ steps.chart.outputs.digest }}
+          CHART_DIGEST: ${{ steps.charts.outputs.shardwright }}
+          CLUSTER_CHART_DIGEST: ${{ steps.charts.outputs.shardwright-cluster }}
         run: |
           cosign sign --yes --recursive "$IMAGE@$IMAGE_DIGEST"
           cosign sign --yes "${IMAGE%/*}/charts/shardwright@$CHART_DIGEST"
+          cosign sign --yes "${IMAGE%/*}/charts/shardwright-cluster@$CLUSTER_CHART_DIGEST"
           cosign attest --yes --type cyclonedx --predicate target/release/shardwright.cdx.json "$IMAGE@$IMAGE_DIGEST"
           cosign sign-blob --yes --bundle target/release/checksums.txt.sigstore.json target/release/checksums.txt
 

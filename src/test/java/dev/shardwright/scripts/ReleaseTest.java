@@ -29,6 +29,7 @@ class ReleaseTest {
     private static final String POM = "pom.xml";
     private static final String BASE = "deploy/base/kustomization.yaml";
     private static final String CHART = "deploy/chart/Chart.yaml";
+    private static final String CLUSTER_CHART = "deploy/cluster-chart/Chart.yaml";
     private static final String ARGO = "samples/argocd/applications.yaml";
 
     @TempDir
@@ -47,6 +48,7 @@ class ReleaseTest {
                 POM,
                 BASE,
                 CHART,
+                CLUSTER_CHART,
                 ARGO));
         try (Stream<Path> plugin = Files.walk(Path.of("deploy/plugin"))) {
             plugin.filter(Files::isRegularFile).forEach(file -> files.add(file.toString()));
@@ -63,6 +65,7 @@ class ReleaseTest {
         edit(BASE, "newTag: .*", "newTag: 7.8.9");
         edit(CHART, "(?m)^version: .*", "version: 7.8.9");
         edit(CHART, "appVersion: .*", "appVersion: 7.8.9");
+        edit(CLUSTER_CHART, "(?m)^version: .*", "version: 7.8.9");
         edit(ARGO, "targetRevision: v.*", "targetRevision: v7.8.9");
 
         runner = new ScriptRunner(work);
@@ -85,7 +88,7 @@ class ReleaseTest {
                         .readTree(new File("deploy/crds/elasticclusters.shardwright.dev.yaml"))
                         .toString());
         runner.script("bin/kubectl", "if [ \"$1\" = patch ]; then cat crd.json; else echo manifests; fi");
-        runner.script("helm", "echo chart >\"$4/shardwright-7.8.9.tgz\"");
+        runner.script("helm", "echo chart >\"$4/$(sed -n 's/^name: //p' \"$2/Chart.yaml\")-7.8.9.tgz\"");
         runner.script("dev/cluster", "if [ \"$1\" = bin ]; then echo \"$PWD/bin\"; else ln -s ../helm \"bin/$3\"; fi");
     }
 
@@ -100,6 +103,7 @@ class ReleaseTest {
                         "kubectl-shardwright-darwin-arm64.tar.gz",
                         "kubectl-shardwright-linux-amd64.tar.gz",
                         "shardwright-7.8.9.tgz",
+                        "shardwright-cluster-7.8.9.tgz",
                         "shardwright-krew.yaml",
                         "shardwright-schemas.tar.gz",
                         "shardwright-site.tar.gz",
@@ -198,6 +202,7 @@ class ReleaseTest {
         BASE + ", newTag: 7.8.9, newTag: 7x8x9",
         CHART + ", version: 7.8.9, version: 7.8.8",
         CHART + ", appVersion: 7.8.9, appVersion: 7.8.8",
+        CLUSTER_CHART + ", version: 7.8.9, version: 7.8.8",
         ARGO + ", targetRevision: v7.8.9, targetRevision: v7.8.8"
     })
     void anotherVersionInAFileStopsIt(String file, String right, String wrong)
@@ -224,7 +229,7 @@ class ReleaseTest {
 
         Result other = release("--check", "v8.0.0");
 
-        assertThat(other.messages()).hasSize(5).allMatch(line -> line.contains("8.0.0"));
+        assertThat(other.messages()).hasSize(6).allMatch(line -> line.contains("8.0.0"));
         assertThat(other.code()).isEqualTo(1);
         assertThat(work.resolve("target/release")).doesNotExist();
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.apiserver.manual;
 
+import java.io.UncheckedIOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 final class PageCheck {
     private static final Pattern FILE = Pattern.compile("(?:^|=)((?:samples|deploy|dev|docs|src)/[\\w./-]*)$");
     private static final Pattern LABEL = Pattern.compile("(?<![\\w.])shardwright\\.dev/[a-z]+(?:-[a-z]+)*\\b");
+    private static final Pattern CLUSTER_VALUES = Pattern.compile("(?s)name: .*\nrepository:.*");
     private static final Pattern JAR_OR_IMAGE = Pattern.compile("(.*/)?shardwright(.*\\.jar|:.*)?");
 
     private final ApiServer server;
@@ -64,11 +66,23 @@ final class PageCheck {
             require(labels.contains("`" + label + "`"), "docs/labels.md has no " + label);
         }
         if (snippet.language().equals("yaml")) {
-            manifests.check(snippet.text());
+            manifests.check(CLUSTER_VALUES.matcher(snippet.text()).matches() ? rendered(snippet.text()) : snippet.text());
         } else if (snippet.language().matches("sh|bash|shell")) {
             ShellText shell = ShellText.of(snippet.text());
             shell.commands().forEach(this::checkCommand);
             shell.inputs().stream().filter(input -> input.contains("kind:")).forEach(manifests::check);
+        }
+    }
+
+    /** The manifests that the chart for clusters makes of these values. */
+    private String rendered(String values) {
+        try {
+            Path file = Files.writeString(folder.resolve("values.yaml"), values);
+            Kubectl helm = server.helm(4, folder, "template", "deploy/cluster-chart", "--values=" + file);
+            require(helm.exitCode() == 0, helm.output().strip());
+            return helm.output();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

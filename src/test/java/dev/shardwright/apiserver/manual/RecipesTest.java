@@ -109,6 +109,14 @@ class RecipesTest {
     }
 
     @Test
+    void mistakeInTheValuesOfAClusterIsFound() {
+        assertThat(check.mistakes("```yaml\nname: a\ncluster: {version: 9.5.3}\nrepository: {gcs: {buckit: b}}\n```"))
+                .singleElement()
+                .asString()
+                .contains("spec.gcs.buckit");
+    }
+
+    @Test
     void mistakesInHereDocumentsAndSentencesAreFound() {
         assertThat(check.mistakes("""
                 ```sh
