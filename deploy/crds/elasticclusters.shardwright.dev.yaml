@@ -1861,8 +1861,9 @@ spec:
                           \ none, or if that is not known."
                         type: string
                       drained:
-                        description: "True if a new volume was requested for the node,\
-                          \ and other nodes have all of its data. Absent otherwise."
+                        description: "Present if a new volume was requested for the\
+                          \ node, and its drain has begun. True when other nodes have\
+                          \ all of its data."
                         type: boolean
                       intent:
                         description: "What the operator does with the node: Keep,\

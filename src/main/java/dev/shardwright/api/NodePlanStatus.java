@@ -28,7 +28,8 @@ public record NodePlanStatus(
         String message,
 
         @JsonPropertyDescription(
-                "True if a new volume was requested for the node, and other nodes have all of its data. Absent otherwise.")
+                "Present if a new volume was requested for the node, and its drain has begun. True when other nodes"
+                        + " have all of its data.")
         Boolean drained,
 
         @JsonPropertyDescription("How far the node is with spec.update.minReadySeconds. Absent unless it has a change"

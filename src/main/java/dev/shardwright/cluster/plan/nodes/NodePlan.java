@@ -100,7 +100,10 @@ public record NodePlan(
                 .state(state().name())
                 .blockedBy(blockedBy.map(NodeRule::name).orElse(null))
                 .message(message().isEmpty() ? null : content.text(Conditions.LONGEST))
-                .drained(replacement.filter(VolumeReplacement::isDrained).isPresent() ? Boolean.TRUE : null)
+                .drained(replacement
+                        .filter(r -> r.phase() == VolumeReplacement.Phase.DRAIN)
+                        .map(VolumeReplacement::isDrained)
+                        .orElse(null))
                 .readyTime(readyTime.map(ReadyTime::toStatus).orElse(null))
                 .silence(view.silence().map(Silence::toStatus).orElse(null))
                 .build();

@@ -81,7 +81,8 @@ public final class RequestedVolumeRule {
                     ConditionReason.DataWouldBeLost,
                     Message.of(
                             REQUESTED
-                                    + "without it, no majority of the master nodes has the cluster state: use three master nodes",
+                                    + "without it, no majority of the master nodes has the cluster state: use three master nodes,"
+                                    + " or give its pool another name, which moves the data to new nodes",
                             cancel));
         }
         Optional<Message> obstacle = DrainRules.noRoomForShards(node, s, nothing);

@@ -53,8 +53,18 @@ class RequestedVolumeRuleTest {
                         drained().answers(a -> a.shards("logs/0: es-data-0>es-data-1")),
                         drained().answers(a -> a.shards("logs/0: -")),
                         drained().failing(FailureKind.TIMED_OUT)))
-                .allMatch(scene -> scene.node(NODE).toStatus().drained() == null)
+                .noneMatch(scene -> Boolean.TRUE.equals(scene.node(NODE).toStatus().drained()))
                 .allSatisfy(scene -> assertThat(scene.node(NODE).message()).startsWith("ReplaceVolume: "));
+    }
+
+    @Test
+    void theStatusShowsThatADrainHasBegunOnlyWhenNothingIsAgainstIt() {
+        assertThat(requested().node(NODE).toStatus().drained()).isFalse();
+        assertThat(Set.of(
+                        requested().answers(a -> a.shards("logs/0: es-data-0 es-data-1 es-data-2")),
+                        requested().away("es-data-1"),
+                        requested().failing(FailureKind.TIMED_OUT)))
+                .allMatch(scene -> scene.node(NODE).toStatus().drained() == null);
     }
 
     @Test
