@@ -139,6 +139,16 @@ public final class ArgoCd implements AutoCloseable {
 
     /** Creates an Application with automated sync, prune and self-heal. */
     public void create(String name, Path repository, String path, String target, String annotations) {
+        createWithSource(name, repository, "path: " + path, target, annotations);
+    }
+
+    /** The same for a chart, with these files of the repository as its values. */
+    public void createFromChart(String name, Path repository, String path, String target, String... values) {
+        String source = "path: %s, helm: {valueFiles: [%s]}".formatted(path, String.join(", ", values));
+        createWithSource(name, repository, source, target, "");
+    }
+
+    private void createWithSource(String name, Path repository, String source, String target, String annotations) {
         client.resource("""
                         apiVersion: argoproj.io/v1alpha1
                         kind: Application
@@ -149,13 +159,13 @@ public final class ArgoCd implements AutoCloseable {
                           annotations: {%s}
                         spec:
                           project: default
-                          source: {repoURL: "file://%s", targetRevision: main, path: %s}
+                          source: {repoURL: "file://%s", targetRevision: main, %s}
                           destination: {server: https://kubernetes.default.svc, namespace: %s}
                           syncPolicy:
                             automated: {prune: true, selfHeal: true}
                             syncOptions: [CreateNamespace=true]
                             retry: {limit: -1, backoff: {duration: 5s, maxDuration: 10s}}
-                        """.formatted(name, namespace, annotations, repository, path, target))
+                        """.formatted(name, namespace, annotations, repository, source, target))
                 .create();
     }
 

@@ -43,12 +43,14 @@ class HostReplacementTest {
     @DisplayName("three hosts are emptied in turn under a writer, and no shard ever has fewer copies")
     void noShardHasFewerCopies(TestNamespaces namespaces, LocalKubernetes local, Hosts hosts, Figures figures) {
         local.require();
-        Cluster cluster =
-                namespaces.open("new-hosts").apply(ClusterManifest.load("mixed")).awaitGreen();
+        Cluster cluster = namespaces
+                .open("new-hosts")
+                .apply(ClusterManifest.load("mixed"))
+                .awaitGreen();
         Map<String, String> claims = cluster.claimUids();
 
-        try (ChangeMonitor monitor =
-                        ChangeMonitor.of(cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"));
+        try (ChangeMonitor monitor = ChangeMonitor.of(
+                        cluster, WrittenIndex.replicated("copied"), WrittenIndex.singleCopy("single"));
                 Elastic elastic = cluster.keptOpen()) {
             Map<String, Long> before = copies(cluster.elastic().awaitGreen(3, A_FEW_NODES));
             try (Sampler<List<String>> reduced =
@@ -82,7 +84,9 @@ class HostReplacementTest {
                 .valueStream()
                 .filter(copy -> copy.path("state").asText().matches("STARTED|RELOCATING"))
                 .collect(groupingBy(
-                        copy -> copy.path("index").asText() + "/" + copy.path("shard").asText(), counting()));
+                        copy -> copy.path("index").asText() + "/"
+                                + copy.path("shard").asText(),
+                        counting()));
     }
 
     private static List<String> fewer(Map<String, Long> before, Map<String, Long> now) {

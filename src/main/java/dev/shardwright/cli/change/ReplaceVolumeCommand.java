@@ -26,7 +26,8 @@ public final class ReplaceVolumeCommand extends KubectlCommand {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "cordon this host, and move each node with a local volume on it; without -n, in all namespaces")
+            description =
+                    "cordon this host, and move each node with a local volume on it; without -n, in all namespaces")
     String host;
 
     public ReplaceVolumeCommand(Computer computer) {

@@ -49,8 +49,8 @@ final class SpareHosts {
                     .add(name(host));
         }
         List<String> causes = new ArrayList<>();
-        hostsByObstacle.forEach((obstacle, names) -> causes.add(
-                names.getFirst() + " " + obstacle + (names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "")));
+        hostsByObstacle.forEach((obstacle, names) -> causes.add(names.getFirst() + " " + obstacle
+                + (names.size() > 1 ? " (and " + (names.size() - 1) + " more)" : "")));
         return Optional.of(causes.isEmpty() ? "there is no other host" : String.join("; ", causes));
     }
 
@@ -82,7 +82,8 @@ final class SpareHosts {
                 .mapToLong(other -> peers(pod, rule.getLabelSelector(), key, other))
                 .min()
                 .orElse(0);
-        return label(host, key) != null && peers(pod, rule.getLabelSelector(), key, host) + 1 - fewest <= rule.getMaxSkew();
+        return label(host, key) != null
+                && peers(pod, rule.getLabelSelector(), key, host) + 1 - fewest <= rule.getMaxSkew();
     }
 
     private static boolean selects(Pod pod, Node host) {
@@ -103,10 +104,13 @@ final class SpareHosts {
                 .filter(other -> other.getMetadata()
                                 .getNamespace()
                                 .equals(pod.getMetadata().getNamespace())
-                        && !other.getMetadata().getName().equals(pod.getMetadata().getName())
+                        && !other.getMetadata()
+                                .getName()
+                                .equals(pod.getMetadata().getName())
                         && selector != null
                         && SelectorMatch.match(selector, other.getMetadata().getLabels()))
-                .filter(other -> near.stream().anyMatch(name -> name.equals(other.getSpec().getNodeName())))
+                .filter(other -> near.stream()
+                        .anyMatch(name -> name.equals(other.getSpec().getNodeName())))
                 .count();
     }
 

@@ -1,6 +1,5 @@
 package dev.shardwright.apiserver.install;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +126,8 @@ class ClusterChartTest {
 
         assertThat(spec("ElasticCluster", rendered).has("restoreFrom")).isFalse();
         assertThat(spec("SnapshotSchedule", rendered).has("drill")).isFalse();
-        assertThat(byKind(template(version, "schedule: null"))).containsOnlyKeys("ElasticCluster", "SnapshotRepository");
+        assertThat(byKind(template(version, "schedule: null")))
+                .containsOnlyKeys("ElasticCluster", "SnapshotRepository");
     }
 
     @ParameterizedTest
@@ -197,7 +198,11 @@ class ClusterChartTest {
 
         assertThat(preview(template(4, typo)).exitCode()).isNotZero();
         for (int version : List.of(3, 4)) {
-            Kubectl run = helm(version, Stream.concat(install.stream(), Stream.of(server.newNamespace())).toList(), typo);
+            Kubectl run = helm(
+                    version,
+                    Stream.concat(install.stream(), Stream.of(server.newNamespace()))
+                            .toList(),
+                    typo);
             assertThat(run.output()).contains("restoreFrom.folow");
             assertThat(run.exitCode() == 0).as(run.output()).isEqualTo(version == 3);
         }

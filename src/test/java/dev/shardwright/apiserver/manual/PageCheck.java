@@ -1,11 +1,11 @@
 package dev.shardwright.apiserver.manual;
 
-import java.io.UncheckedIOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.apiserver.ApiServer;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.cli.command.CommandRun;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +66,8 @@ final class PageCheck {
             require(labels.contains("`" + label + "`"), "docs/labels.md has no " + label);
         }
         if (snippet.language().equals("yaml")) {
-            manifests.check(CLUSTER_VALUES.matcher(snippet.text()).matches() ? rendered(snippet.text()) : snippet.text());
+            manifests.check(
+                    CLUSTER_VALUES.matcher(snippet.text()).matches() ? rendered(snippet.text()) : snippet.text());
         } else if (snippet.language().matches("sh|bash|shell")) {
             ShellText shell = ShellText.of(snippet.text());
             shell.commands().forEach(this::checkCommand);

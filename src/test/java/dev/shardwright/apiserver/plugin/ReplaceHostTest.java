@@ -163,12 +163,12 @@ class ReplaceHostTest {
                 step %3$s '%4$s'
                 step %5$s '%6$s'
                 """.formatted(
-                CLAIM,
-                claimManifest(CLAIM, ", " + Labels.CLUSTER_UUID + ": new"),
-                first.namespace(),
-                DRAINED,
-                second.namespace(),
-                answerOfSecond));
+                        CLAIM,
+                        claimManifest(CLAIM, ", " + Labels.CLUSTER_UUID + ": new"),
+                        first.namespace(),
+                        DRAINED,
+                        second.namespace(),
+                        answerOfSecond));
     }
 
     /** The label and the taint keep the pods and hosts of other tests apart from these. */

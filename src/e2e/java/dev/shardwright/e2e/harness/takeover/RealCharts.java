@@ -1,12 +1,8 @@
 package dev.shardwright.e2e.harness.takeover;
 
-import dev.shardwright.e2e.harness.Command;
+import dev.shardwright.e2e.harness.Helm;
 import dev.shardwright.e2e.harness.Template;
 import dev.shardwright.e2e.harness.TestNamespace;
-import dev.shardwright.e2e.harness.versions.DevVersions;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -28,31 +24,8 @@ record RealCharts(Path folder, TestNamespace namespace, Map<String, String> valu
         install("ui", "kibana");
     }
 
-    private static String helm() {
-        String name = "helm-" + DevVersions.get("HELM_3");
-        Command.run("dev/cluster", "build", name);
-        return Command.run("dev/cluster", "bin") + "/" + name;
-    }
-
     private void install(String release, String chart) {
-        try {
-            Path file = Files.createTempFile(chart, ".yaml");
-            try {
-                Files.writeString(file, Template.fill("sources/values/" + chart + ".yaml", values));
-                Command.run(
-                        helm(),
-                        "upgrade",
-                        "--install",
-                        release,
-                        folder.resolve(chart).toString(),
-                        "--namespace=" + namespace.name(),
-                        "--values=" + file,
-                        "--no-hooks");
-            } finally {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Helm.install(
+                namespace, release, folder.resolve(chart), Template.fill("sources/values/" + chart + ".yaml", values));
     }
 }

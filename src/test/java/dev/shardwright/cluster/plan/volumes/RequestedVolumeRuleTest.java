@@ -53,7 +53,8 @@ class RequestedVolumeRuleTest {
                         drained().answers(a -> a.shards("logs/0: es-data-0>es-data-1")),
                         drained().answers(a -> a.shards("logs/0: -")),
                         drained().failing(FailureKind.TIMED_OUT)))
-                .noneMatch(scene -> Boolean.TRUE.equals(scene.node(NODE).toStatus().drained()))
+                .noneMatch(
+                        scene -> Boolean.TRUE.equals(scene.node(NODE).toStatus().drained()))
                 .allSatisfy(scene -> assertThat(scene.node(NODE).message()).startsWith("ReplaceVolume: "));
     }
 
