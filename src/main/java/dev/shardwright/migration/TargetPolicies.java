@@ -1,5 +1,9 @@
 package dev.shardwright.migration;
 
+import dev.shardwright.migration.plan.check.ClusterNames;
+import dev.shardwright.snapshot.restore.IlmResumption;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import static dev.shardwright.migration.plan.DefinitionContent.POLICY;
 
 import dev.shardwright.api.ConnectionReason;
@@ -30,7 +34,6 @@ import dev.shardwright.migration.plan.MarkedIndicesRule.Accepted;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import dev.shardwright.migration.plan.TargetRequest;
-import dev.shardwright.migration.snapshots.CarriedSteps;
 import dev.shardwright.migration.snapshots.CopyRound;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
@@ -50,6 +53,9 @@ import java.util.stream.Collectors;
 record TargetPolicies(Migration migration, MigrationReferences references, MigrationClusters clusters) {
     private static final String WAY_OUT = "Or set spec.ignoreIndexSettings: [" + POLICY
             + "] to finish without the policies: these indices then neither roll over nor expire";
+
+    /** How often a move is tried. ILM can change the step between our two requests, as when it repeats a failed one. */
+    private static final int ATTEMPTS = 3;
 
     /** The message about policies that may not have been started; empty if there are none. */
     static Optional<String> message(List<PendingPolicy> pending) {
@@ -163,9 +169,40 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                         .map(Map::keySet);
     }
 
+    /**
+     * Lets ILM go on with the copies whose snapshot was taken in the middle of an action.
+     *
+     * @param policies those that the target has
+     */
     private void resume(Set<String> copies, Set<String> policies, String copiedAt) {
-        new CarriedSteps(clusters.target())
-                .resume(copies, policies, Timestamps.parse(copiedAt).orElse(Instant.MAX), WAY_OUT);
+        Instant time = Timestamps.parse(copiedAt).orElse(Instant.MAX);
+        Map<String, IlmResumption.Refusal> refusals = tryToResume(copies, policies, time);
+        for (int attempt = 1; attempt < ATTEMPTS && !refusals.isEmpty(); attempt++) {
+            refusals = tryToResume(refusals.keySet(), policies, time);
+        }
+        if (!refusals.isEmpty()) {
+            throw new WaitingException(
+                    ConnectionReason.Refused,
+                    "ILM on the target does not go on with the action that it has begun on the source for "
+                            + ShortList.of(refusals.keySet()) + " ("
+                            + ErrorText.of(refusals.values().iterator().next().why()) + "): correct the cause. " + WAY_OUT);
+        }
+    }
+
+    private Map<String, IlmResumption.Refusal> tryToResume(Set<String> copies, Set<String> policies, Instant time) {
+        IlmResumption ilm = new IlmResumption(clusters.target());
+        Map<String, PolicyState> states = ilm.states(copies);
+        IndexList all = clusters.target().require(DataApi::listIndices);
+        states.keySet()
+                .retainAll(all.readable().stream()
+                        .filter(index -> policies.contains(index.settings().getOrDefault(POLICY, "")))
+                        .map(IndexDetails::name)
+                        .collect(Collectors.toSet()));
+        if (states.isEmpty()) {
+            return Map.of();
+        }
+        IlmFacts.After after = new IlmFacts.After.Migration(time, ClusterNames.of(all, List.of()).indices());
+        return ilm.make(new IlmResumptionRule(ilm.read(after, all.readable(), states)).changes());
     }
 
     /**

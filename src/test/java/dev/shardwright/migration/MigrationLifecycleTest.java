@@ -89,8 +89,22 @@ class MigrationLifecycleTest {
         }
         migration.run(LONG);
         assertThat(moves(migration.target))
-                .containsExactly(
-                        "moves day-2 to aliases of shrink", "moves shrink-ob6j-day-2 to is-shrunken-index of shrink");
+                .containsExactly("moves day-2 to aliases of shrink");
+    }
+
+    /** ILM would never roll over again, and would delete the whole data stream with this index. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDataStreamRollsOverOnlyIfItsLastIndexHasRolledOver(boolean hasRolledOver) {
+        ControlledMigration migration = new ControlledMigration(PROCEED).clientFor(Phase.StartingPolicies);
+        FakeIndex copy = migration.target.indices.get("orders");
+        copy.policyState = at("complete", "complete");
+        copy.settings.put(COMPLETE, Boolean.toString(hasRolledOver));
+        migration.target.streams.add(new DataStreamInfo("events", List.of("orders")));
+        migration.target.streamTemplates.put("events", Map.of());
+
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(migration.target.streams.getFirst().indices()).hasSize(hasRolledOver ? 2 : 1);
     }
 
     @ParameterizedTest
@@ -100,8 +114,15 @@ class MigrationLifecycleTest {
         "downsample,          rollup,                     the start",
         "forcemerge,          forcemerge,                 the start",
         "rollover,            attempt-rollover,           the start",
-        "searchable_snapshot, mount-snapshot,             mount-snapshot",
-        "searchable_snapshot, ERROR mount-snapshot,",
+        "searchable_snapshot, mount-snapshot,             the start",
+        "searchable_snapshot, ERROR mount-snapshot,       the start",
+        "searchable_snapshot, cleanup-snapshot,           the start",
+        "searchable_snapshot, swap-aliases,               the start",
+        "searchable_snapshot, delete,                     the start",
+        "unknown_action,      check-something,            the start",
+        "forcemerge,          segment-count,",
+        "allocate,            check-allocation,",
+        "shrink,              check-not-write-index,",
         "rollover,            ERROR check-rollover-ready,",
         "complete,            complete,"
     })

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.access;
 
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmAction;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Cutover.AliasSwitch;
 import dev.shardwright.base.connection.ErrorText;
@@ -19,7 +20,6 @@ import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.plan.DefinitionContent;
-import dev.shardwright.migration.plan.PolicyStepRule;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.snapshot.TestCopies;
 import java.util.EnumSet;
@@ -126,7 +126,7 @@ public record MigrationClusters(TargetCluster source, TargetCluster target) {
             return List.of();
         }
         return source.attempt(api -> api.policyStates(managed)).orElse(Map.of()).entrySet().stream()
-                .filter(step -> managed.contains(step.getKey()) && PolicyStepRule.needsBlock(step.getValue()))
+                .filter(step -> managed.contains(step.getKey()) && IlmAction.needsBlock(step.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

@@ -1,22 +1,18 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.ConnectionReason;
+import java.time.Instant;
+import dev.shardwright.snapshot.verification.MemberNames;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.base.connection.ErrorText;
-import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
-import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.recovery.InterruptedActionRule.Change;
-import dev.shardwright.snapshot.recovery.InterruptedActions;
-import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
-import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
 import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,30 +27,23 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
     void resume() {
         List<IndexDetails> restored = new RestoredIndices(at.cluster())
                 .read(record.targetNames()).stream().filter(record::hasMade).toList();
-        InterruptedActions actions = new InterruptedActions(at.cluster());
-        Map<String, List<Change>> changes =
-                actions.find(restored, record.missing().keySet(), this::snapshot);
+        // An index whose policy was removed by its setting keeps its state.
+        Map<String, PolicyState> states = new IlmResumption(at.cluster()).states(ManagedBy.of(restored).keySet());
+        Map<String, IlmResumption.Refusal> refusals = change(restored, states);
         LifecycleReport report = new LifecycleReport(at.commands());
-        List<IndexDetails> refused = new ArrayList<>();
+        Map<String, ManagedBy> refused = new TreeMap<>();
         for (IndexDetails index : restored) {
-            for (Change change : changes.getOrDefault(index.name(), List.of())) {
-                if (change instanceof Change.DeleteCopy(var copy)) {
-                    RestoredIndices indices = new RestoredIndices(at.cluster());
-                    indices.read(List.of(copy)).forEach(indices::unblock);
-                }
-                Optional<ErrorResponse> refusal = actions.make(index.name(), change);
-                if (refusal.isPresent()) {
-                    explain(report, index, refusal.get());
-                    refused.add(index);
-                    break;
-                }
+            boolean isBlocked = !RestoredIndices.blocks(index).isEmpty();
+            if (refusals.containsKey(index.name())) {
+                ManagedBy managed = new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of());
+                refused.put(index.name(), managed.withLostSettings(index, states.get(index.name())));
+                report.unmanaged(index, Optional.of(managed.policy()), isBlocked);
+                report.notResumed(index.name(), ErrorText.of(refusals.get(index.name()).why()));
+            } else if (AgeHoldRule.isHeld(index)) {
+                // The snapshot can have an age that an earlier Restore has held.
+                report.unmanaged(index, Optional.empty(), isBlocked);
             }
         }
-        // The snapshot can have an age that an earlier Restore has held.
-        restored.stream()
-                .filter(index -> AgeHoldRule.isHeld(index) && !refused.contains(index))
-                .forEach(index -> report.unmanaged(
-                        index, Optional.empty(), !RestoredIndices.blocks(index).isEmpty()));
         if (!record.streams().isEmpty()) {
             RestoredStreams.reportMissingTemplates(
                     at.cluster(), at.cluster().ask(DataApi::dataStreams), Set.copyOf(record.targetNames()), report);
@@ -66,60 +55,42 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                             .lifecycles(result)
                             .build()));
         }
-        Map<String, ManagedBy> recorded = removePolicies(refused).coverage().policies();
-        for (IndexDetails index : restored) {
-            if (recorded.containsKey(index.name())
-                    && (refused.contains(index) || ManagedBy.policyOf(index).isEmpty())) {
-                setAgain(index.name(), recorded.get(index.name()));
-            }
-        }
+        removePolicies(restored, refused);
     }
 
     /**
-     * The restored snapshot; empty if it cannot be read. The recovery does not wait for a repository that has become
-     * unreadable.
+     * Makes the changes, and returns the refusals. It makes none while ILM runs: the pause has ended then, and ILM could
+     * delete an index after its result was judged.
      */
-    private Optional<SnapshotInfo> snapshot() {
-        return at.cluster()
+    private Map<String, IlmResumption.Refusal> change(List<IndexDetails> restored, Map<String, PolicyState> states) {
+        if (states.isEmpty() || at.cluster().require(DataApi::arePoliciesRunning)) {
+            return Map.of();
+        }
+        // The recovery does not wait for a repository that has become unreadable.
+        Optional<SnapshotInfo> snapshot = at.cluster()
                 .attempt(api -> api.snapshot(at.place().repository(), at.place().snapshot()))
                 .flatMap(found -> found);
-    }
-
-    private static void explain(LifecycleReport report, IndexDetails index, ErrorResponse refusal) {
-        if (TemporaryRefusalRule.isTemporary(refusal)) {
-            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(refusal));
-        }
-        report.unmanaged(
-                index, ManagedBy.policyOf(index), !RestoredIndices.blocks(index).isEmpty());
-        report.notResumed(index.name(), ErrorText.of(refusal));
+        IlmFacts.After after = new IlmFacts.After.Recovery(
+                snapshot.flatMap(SnapshotInfo::start).orElse(Instant.MAX),
+                snapshot.flatMap(MemberNames::recordedIn).orElse(Map.of()),
+                record.missing().keySet());
+        IlmResumption ilm = new IlmResumption(at.cluster());
+        return ilm.make(new IlmResumptionRule(ilm.read(after, restored, states)).changes());
     }
 
     /**
-     * Removes the policies of these indices, and returns the record. What the removal loses is saved in the record
-     * first.
+     * Removes the policies of the refused indices, and sets their age and the settings of their rollover again, so that
+     * the name of the policy is enough to resume it. The record has these settings for a run that was interrupted.
      */
-    private RestoreRecord removePolicies(List<IndexDetails> refused) {
-        if (refused.isEmpty()) {
-            return record;
-        }
-        Map<String, PolicyState> states = at.cluster()
-                .require(api -> api.policyStates(
-                        refused.stream().map(IndexDetails::name).toList()));
-        RestoreRecord saved = at.save(PolicyResumptionRule.beforeRemoval(
-                record,
-                refused,
-                index -> new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of()),
-                states));
-        refused.forEach(index -> at.cluster().require(api -> api.removePolicy(index.name())));
-        return saved;
-    }
-
-    /** Sets the age and the settings of the rollover again, so that the name of the policy is enough to resume it. */
-    private void setAgain(String index, ManagedBy managed) {
-        Map<String, Optional<String>> kept = new TreeMap<>();
-        managed.settings().forEach((key, value) -> kept.put(key, Optional.of(value)));
-        if (!kept.isEmpty()) {
-            at.cluster().ask(api -> api.putSettings(index, kept));
+    private void removePolicies(List<IndexDetails> restored, Map<String, ManagedBy> refused) {
+        RestoreRecord saved = refused.isEmpty() ? record : at.save(record.withPolicies(refused));
+        refused.keySet().forEach(index -> at.cluster().require(api -> api.removePolicy(index)));
+        for (IndexDetails index : restored) {
+            ManagedBy lost = saved.coverage().policies().get(index.name());
+            boolean isRemoved = refused.containsKey(index.name()) || ManagedBy.policyOf(index).isEmpty();
+            if (isRemoved && lost != null && !lost.settings().isEmpty()) {
+                at.cluster().ask(api -> api.putSettings(index.name(), lost.asChanges()));
+            }
         }
     }
 }

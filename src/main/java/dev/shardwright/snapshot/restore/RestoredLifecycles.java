@@ -13,7 +13,6 @@ import dev.shardwright.base.elasticsearch.selection.Selection;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
-import dev.shardwright.snapshot.restore.plan.lifecycle.PolicyResumptionRule;
 import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -118,7 +117,7 @@ final class RestoredLifecycles {
                 .read(record.made().keySet()).stream()
                         .filter(record::hasMade)
                         .forEach(index -> restored.put(index.name(), index));
-        Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values(), streams);
+        Map<String, ManagedBy> managed = new RestoredPolicies(at, record, report).prepare(restored.values());
         reportFormerMembers(streams, restored.keySet());
         RestoredStreams.reportMissingTemplates(cluster, streams, restored.keySet(), report);
         // With Keep, the snapshot can have an age that an earlier Restore has held.
@@ -136,10 +135,6 @@ final class RestoredLifecycles {
             for (DataStreamInfo stream : streams) {
                 continueStream(stream, restored, name -> managed.containsKey(name) || atRisk.contains(name));
             }
-        } else {
-            streams.stream()
-                    .filter(stream -> PolicyResumptionRule.lacksWriteIndex(stream, restored))
-                    .forEach(this::rollOver);
         }
         report.status().ifPresent(result -> at.run()
                 .write(at.restore().getStatus().toBuilder().lifecycles(result).build()));

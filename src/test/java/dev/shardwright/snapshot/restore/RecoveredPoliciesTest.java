@@ -49,16 +49,17 @@ class RecoveredPoliciesTest {
     }
 
     private FakeIndex managed(String name, String action, String step, String... copy) {
+        boolean hasFailed = step.startsWith("ERROR ");
         FakeIndex index = world.store(name, 3);
         index.settings.put(PolicyState.POLICY, "logs");
         index.policyState = Optional.of(new PolicyState(
                 Optional.of("logs"),
                 action,
-                step,
+                hasFailed ? "ERROR" : step,
                 Optional.of(CREATED),
                 Optional.of(CREATED),
                 "warm",
-                Optional.empty(),
+                hasFailed ? Optional.of(step.substring("ERROR ".length())) : Optional.empty(),
                 List.of(copy).stream().findFirst()));
         return index;
     }
@@ -131,7 +132,9 @@ class RecoveredPoliciesTest {
         "shrink, check-shrink-allocation",
         "shrink, shrunk-shards-allocated",
         "shrink, aliases",
-        "shrink, ERROR",
+        "shrink, ERROR shrink",
+        "forcemerge, ERROR update-settings",
+        "unknown_action, wait-for-something",
         "downsample, rollup",
         "downsample, wait-for-index-color",
         "searchable_snapshot, wait-for-index-color-cloned-index",
@@ -150,7 +153,7 @@ class RecoveredPoliciesTest {
     @CsvSource({
         "complete, complete",
         "rollover, check-rollover-ready",
-        "rollover, ERROR",
+        "rollover, ERROR check-rollover-ready",
         "allocate, check-allocation",
         "migrate, check-migration",
         "forcemerge, segment-count",
@@ -163,7 +166,7 @@ class RecoveredPoliciesTest {
 
         recover();
 
-        assertThat(stepOf("day-1")).isEqualTo(step);
+        assertThat(world.cluster.changes).noneMatch(change -> change.startsWith("moves "));
     }
 
     @ParameterizedTest

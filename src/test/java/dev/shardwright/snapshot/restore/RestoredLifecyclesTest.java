@@ -328,10 +328,15 @@ class RestoredLifecyclesTest {
         assertThat(world.endsWith("Verified")).endsWith(setPolicy(OLD));
     }
 
-    @Test
-    void aKeptStreamWhoseNewIndexTheSnapshotLacksRollsOverAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKeptStreamWhoseNewIndexTheSnapshotLacksRollsOverAgain(boolean hasIlmSeenTheRollover) {
         RestoreWorld world = streamWithPolicy(KEEP);
-        managed(world, WRITE, "complete", "complete").settings.put(ROLLED_OVER, "true");
+        if (hasIlmSeenTheRollover) {
+            managed(world, WRITE, "complete", "complete").settings.put(ROLLED_OVER, "true");
+        } else {
+            managed(world, WRITE, "rollover", "check-rollover-ready").rollover = Optional.of(BEFORE);
+        }
 
         world.endsWith("Verified");
 
@@ -339,7 +344,13 @@ class RestoredLifecyclesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"wait_for_snapshot, wait-for-snapshot, false", "migrate, check-migration, false", "delete, delete, true"
+    @CsvSource({
+        "wait_for_snapshot, wait-for-snapshot, false",
+        "migrate, check-migration, false",
+        "allocate, check-allocation, false",
+        "forcemerge, segment-count, false",
+        "shrink, check-not-write-index, false",
+        "delete, delete, true"
     })
     void anIndexThatWaitsOrIsSkippedKeepsItsState(String action, String step, String skip) {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
@@ -414,10 +425,12 @@ class RestoredLifecyclesTest {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
         managed(world, "day", "complete", "complete");
         world.countStored();
-        world.operator.before(
-                "policyStates",
-                () -> world.cluster.indices.get("day").policyState = Optional.of(new PolicyState(
-                        Optional.of(LOGS), "shrink", "shrink", Optional.of(world.instant()), Optional.of(BEFORE))));
+        world.operator.before("policyStates", () -> {
+            settings(world, "day")
+                    .putAll(Map.of("index.blocks.write", "true", "index.routing.allocation.require._id", "node"));
+            world.cluster.indices.get("day").policyState = Optional.of(new PolicyState(
+                    Optional.of(LOGS), "shrink", "shrink", Optional.of(world.instant()), Optional.of(BEFORE)));
+        });
 
         world.endsWith("Verified");
 

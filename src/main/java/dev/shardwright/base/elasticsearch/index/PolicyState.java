@@ -1,8 +1,8 @@
 package dev.shardwright.base.elasticsearch.index;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Where ILM stands with an index. A snapshot has this state, and a restore brings it back, also without the policy.
@@ -30,14 +30,8 @@ public record PolicyState(
     /** The time in milliseconds from which ILM and the lifecycle of a data stream count the age of an index. */
     public static final String AGE_FROM = "index.lifecycle.origination_date";
 
-    /** The waits that do not depend on an earlier step of their action. */
-    private static final Set<String> WAITS = Set.of(
-            "complete",
-            "check-rollover-ready",
-            "check-migration",
-            "check-ts-end-time-passed",
-            "wait-for-shard-history-leases",
-            "wait-for-snapshot");
+    /** The settings that an index loses with its state. */
+    public static final List<String> REMOVED_WITH_STATE = List.of(POLICY, ROLLOVER_ALIAS, ROLLED_OVER);
 
     /** A state in the phase hot, without a failed step and without another index. */
     public PolicyState(
@@ -56,10 +50,5 @@ public record PolicyState(
 
     public boolean hasFailed() {
         return step.equals("ERROR");
-    }
-
-    /** Whether ILM only waits, and checks again by itself. It also repeats a failed check of the rollover. */
-    public boolean isAtRest() {
-        return WAITS.contains(step) || (isAtRollover() && hasFailed());
     }
 }

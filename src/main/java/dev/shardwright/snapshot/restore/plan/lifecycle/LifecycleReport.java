@@ -152,11 +152,11 @@ public final class LifecycleReport {
     }
 
     /**
-     * Reports a copy that ILM may not have finished.
+     * Reports an index that ILM may not have finished.
      *
-     * @param index the target of a shrink or downsampling whose source begins its policy again
+     * @param index the result of a shrink or downsampling whose source begins its policy again
      */
-    public void unfinishedCopy(String index) {
+    public void unfinishedResult(String index) {
         say(
                 "ILM may not have finished %s, and begins again with the index that each was made from. Delete a copy"
                         + " if that index has its documents",

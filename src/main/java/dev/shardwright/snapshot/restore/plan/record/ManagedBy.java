@@ -22,7 +22,7 @@ public record ManagedBy(String policy, Map<String, String> settings) {
         settings = Collections.unmodifiableMap(new TreeMap<>(Copies.of(settings)));
     }
 
-    /** The policies of the indices that a Restore overwrites or replaces, by their names. */
+    /** The policies that these indices have, by the name of the index. */
     public static Map<String, ManagedBy> of(Collection<IndexDetails> existing) {
         Map<String, ManagedBy> all = new TreeMap<>();
         for (IndexDetails index : existing) {
@@ -31,6 +31,26 @@ public record ManagedBy(String policy, Map<String, String> settings) {
             policyOf(index).ifPresent(policy -> all.put(index.name(), new ManagedBy(policy, settings)));
         }
         return all;
+    }
+
+    /** Adds the rollover settings and the age of the index, because removing the state of ILM removes them too. */
+    public ManagedBy withLostSettings(IndexDetails index, PolicyState state) {
+        Map<String, String> lost = new TreeMap<>(index.settings());
+        lost.keySet().retainAll(Set.of(PolicyState.ROLLOVER_ALIAS, PolicyState.ROLLED_OVER, PolicyState.AGE_FROM));
+        // An index that is about to roll over gets its age from that.
+        if (!state.isAtRollover()) {
+            state.ageFrom()
+                    .ifPresent(time -> lost.putIfAbsent(PolicyState.AGE_FROM, Long.toString(time.toEpochMilli())));
+        }
+        lost.putAll(settings);
+        return new ManagedBy(policy, lost);
+    }
+
+    /** The change that gives an index these settings. */
+    public Map<String, Optional<String>> asChanges() {
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        settings.forEach((key, value) -> changes.put(key, Optional.of(value)));
+        return changes;
     }
 
     public static Optional<String> policyOf(IndexDetails index) {

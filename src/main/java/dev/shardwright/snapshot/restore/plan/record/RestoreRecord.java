@@ -107,6 +107,13 @@ public record RestoreRecord(
         return Optional.ofNullable(coverage().aliases());
     }
 
+    /** Adds the policies of indices whose state of ILM will be removed. */
+    public RestoreRecord withPolicies(Map<String, ManagedBy> added) {
+        Map<String, ManagedBy> all = new TreeMap<>(coverage().policies());
+        all.putAll(added);
+        return with(coverage().toBuilder().policies(all).build());
+    }
+
     public RestoreRecord withWarning(String warning) {
         return withWarning(Message.of(warning));
     }

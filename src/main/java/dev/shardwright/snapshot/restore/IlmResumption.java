@@ -1,0 +1,120 @@
+package dev.shardwright.snapshot.restore;
+
+import java.util.Collection;
+import java.util.Set;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.ConnectionReason;
+import dev.shardwright.base.connection.ErrorText;
+import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.answer.Done;
+import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.base.elasticsearch.index.PolicyState;
+import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
+import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the facts for the {@link IlmResumptionRule}, and makes its changes. */
+public record IlmResumption(TargetCluster cluster) {
+    /** The change at which an index has stopped. */
+    public record Refusal(IlmChange change, ErrorResponse why) {}
+
+    /** The states of exactly these indices. The server can answer with those of others too. */
+    public Map<String, PolicyState> states(Collection<String> indices) {
+        Map<String, PolicyState> states = new TreeMap<>();
+        states.putAll(cluster.require(api -> api.policyStates(List.copyOf(indices))));
+        states.keySet().retainAll(Set.copyOf(indices));
+        return states;
+    }
+
+    public IlmFacts read(IlmFacts.After after, List<IndexDetails> indices, Map<String, PolicyState> states) {
+        return new IlmFacts(
+                after,
+                indices,
+                states,
+                cluster.require(api -> api.rollovers(List.copyOf(states.keySet()))),
+                cluster.ask(DataApi::dataStreams),
+                cluster.ask(DataApi::aliases));
+    }
+
+    /**
+     * Makes the changes of each index until one is refused, and returns the refusals by index. After a temporary one,
+     * the workflow waits. The last changes of settings are sent together, because thousands of indices can need them.
+     */
+    public Map<String, Refusal> make(Map<String, List<IlmChange>> changes) {
+        Map<String, Refusal> refusals = new TreeMap<>();
+        Map<IlmChange.PutSettings, List<String>> alike = new LinkedHashMap<>();
+        changes.forEach((index, ofIndex) -> {
+            for (IlmChange change : ofIndex) {
+                if (change instanceof IlmChange.PutSettings put && change.equals(ofIndex.getLast())) {
+                    alike.computeIfAbsent(put, first -> new ArrayList<>()).add(index);
+                } else if (make(index, change) instanceof Outcome.Refused<?>(var why)) {
+                    refusals.put(index, lasting(change, why));
+                    break;
+                }
+            }
+        });
+        alike.forEach((put, indices) -> new TemporaryChanges(cluster)
+                .put(indices, put.settings())
+                .forEach((index, why) -> refusals.put(index, lasting(put, why))));
+        return refusals;
+    }
+
+    private static Refusal lasting(IlmChange change, ErrorResponse why) {
+        if (TemporaryRefusalRule.isTemporary(why)) {
+            throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
+        }
+        return new Refusal(change, why);
+    }
+
+    private Outcome<?> make(String index, IlmChange change) {
+        return switch (change) {
+            case IlmChange.RollOver(var target, var isAlias) -> rollOver(index, target, isAlias);
+            case IlmChange.PutSettings(var settings) -> cluster.ask(api -> api.putSettings(index, settings));
+            case IlmChange.Rejoin(var stream, var result) ->
+                cluster.ask(api -> api.addBackingIndex(stream, index, result));
+            case IlmChange.DeleteResult(var result) -> {
+                RestoredIndices indices = new RestoredIndices(cluster);
+                indices.read(List.of(result)).forEach(indices::unblock);
+                cluster.deleteIndex(result, "ILM downsamples " + index + " again");
+                yield new Outcome.Accepted<>(new Done());
+            }
+            case IlmChange.Move(var from, var step) -> cluster.ask(api -> api.moveToStep(index, from, step));
+            case IlmChange.RemoveState removal -> cluster.ask(api -> api.removePolicy(index));
+        };
+    }
+
+    /**
+     * Rolls over a data stream or an alias. An alias first gets this index as its write index, because it cannot roll
+     * over without one. Its filter and its routing stay.
+     */
+    private Outcome<?> rollOver(String index, String target, boolean isAlias) {
+        if (isAlias) {
+            Outcome<Map<String, ObjectNode>> known = cluster.ask(api -> api.aliasOptions(index));
+            if (!(known instanceof Outcome.Accepted<Map<String, ObjectNode>>(var aliases))) {
+                return known;
+            }
+            ObjectNode options = aliases.getOrDefault(target, JsonNodeFactory.instance.objectNode());
+            if (options.has("is_write_index")) {
+                options.put("is_write_index", true);
+            }
+            Outcome<?> added = cluster.ask(api -> api.swap(List.of(), List.of(new NewAlias(index, target, options))));
+            if (added instanceof Outcome.Refused<?>) {
+                return added;
+            }
+        }
+        return cluster.ask(api -> api.rollOverTarget(target));
+    }
+}
