@@ -1,9 +1,5 @@
 package dev.shardwright.migration;
 
-import dev.shardwright.migration.plan.check.ClusterNames;
-import dev.shardwright.snapshot.restore.IlmResumption;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import static dev.shardwright.migration.plan.DefinitionContent.POLICY;
 
 import dev.shardwright.api.ConnectionReason;
@@ -34,7 +30,11 @@ import dev.shardwright.migration.plan.MarkedIndicesRule.Accepted;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import dev.shardwright.migration.plan.TargetRequest;
+import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.migration.snapshots.CopyRound;
+import dev.shardwright.snapshot.restore.IlmResumption;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Instant;
@@ -185,7 +185,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                     ConnectionReason.Refused,
                     "ILM on the target does not go on with the action that it has begun on the source for "
                             + ShortList.of(refusals.keySet()) + " ("
-                            + ErrorText.of(refusals.values().iterator().next().why()) + "): correct the cause. " + WAY_OUT);
+                            + ErrorText.of(refusals.values().iterator().next().why()) + "): correct the cause. "
+                            + WAY_OUT);
         }
     }
 
@@ -201,7 +202,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         if (states.isEmpty()) {
             return Map.of();
         }
-        IlmFacts.After after = new IlmFacts.After.Migration(time, ClusterNames.of(all, List.of()).indices());
+        IlmFacts.After after = new IlmFacts.After.Migration(
+                time, ClusterNames.of(all, List.of()).indices());
         return ilm.make(new IlmResumptionRule(ilm.read(after, all.readable(), states)).changes());
     }
 

@@ -88,8 +88,7 @@ class MigrationLifecycleTest {
             migration.source.indices.get(index).policyState = recorded(index);
         }
         migration.run(LONG);
-        assertThat(moves(migration.target))
-                .containsExactly("moves day-2 to aliases of shrink");
+        assertThat(moves(migration.target)).containsExactly("moves day-2 to aliases of shrink");
     }
 
     /** ILM would never roll over again, and would delete the whole data stream with this index. */

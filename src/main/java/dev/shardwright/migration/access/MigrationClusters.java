@@ -1,6 +1,5 @@
 package dev.shardwright.migration.access;
 
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmAction;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.Cutover.AliasSwitch;
 import dev.shardwright.base.connection.ErrorText;
@@ -22,6 +21,7 @@ import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.plan.DefinitionContent;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmAction;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,9 @@
 package dev.shardwright.migration.documents;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationSpec;
-import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
@@ -22,16 +18,14 @@ import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.Json;
-import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.migration.documents.plan.NewIndexBody;
 import dev.shardwright.migration.documents.plan.RoleRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
-import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
+import dev.shardwright.snapshot.restore.SwapRequests;
 import dev.shardwright.snapshot.restore.plan.replace.SwapRule;
 import dev.shardwright.snapshot.steps.CompleteSearches;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The requests with which a copy takes the place of its old index in the same cluster. Only the {@link CopyMarkers} show
@@ -112,7 +105,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
      * unfinished copy.
      */
     public Optional<String> runningSnapshot() {
-        return Collections.disjoint(cluster.require(DataApi::indicesInRunningSnapshots), List.of(old(), name()))
+        return !requests().isInSnapshot(List.of(old(), name()))
                 ? Optional.empty()
                 : Optional.of(
                         "a snapshot of " + old() + " or " + name() + " is running, and the copy goes on after it");
@@ -123,7 +116,7 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
         cluster.require(api -> api.putSettings(old(), Map.of(CopyMarkers.COPY_TO, Optional.of(name()))));
     }
 
-    /** Removes the marker of {@link #markBlock} and the kept copy, when the old index accepts writes again. */
+    /** Removes the marker of {@link #markBlock} and the kept clone, when the old index accepts writes again. */
     public void unmarkBlock() {
         takeBack(all(), Map.of());
     }
@@ -198,19 +191,9 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
         IndexDetails old = requireOld(all);
         String kept = keptName(old);
         if (!all.containsKey(kept)) {
-            Map<String, Optional<String>> settings = new TreeMap<>(Map.of(
-                    CopyMarkers.HIDDEN,
-                    Optional.of("true"),
-                    "index.number_of_replicas",
-                    Optional.of(Integer.toString(old.replicas()))));
-            Stream.concat(WantedCopy.PIPELINES.stream(), Stream.of(PolicyState.POLICY, OriginalIndex.AGE_FROM_NAME))
-                    .filter(old.settings()::containsKey)
-                    .forEach(key -> settings.put(key, Optional.empty()));
-            requireAccepted(
-                    cluster.ask(api -> api.cloneIndex(old(), kept, settings)),
-                    "index " + old() + " could not be cloned");
+            requests().keep(old, kept);
         }
-        if (cluster.ask(api -> api.existingShardStates(List.of(kept))).stream().noneMatch(SwapRule::hasAllPrimaries)) {
+        if (!SwapRule.hasAllPrimaries(requests().shards(kept))) {
             return false;
         }
         Map<String, IndexOperations> counted = cluster.require(api -> api.operations(List.of(old(), kept)));
@@ -238,21 +221,22 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
         List<NewAlias> added = new ArrayList<>();
         body.aliasesAtSwitch(Json.tree(ofOld), inUse)
                 .forEach((alias, options) -> added.add(new NewAlias(name(), alias, options)));
-        added.add(new NewAlias(
-                name(),
-                CopyMarkers.switchedAlias(name()),
-                JsonNodeFactory.instance.objectNode().put("is_hidden", true)));
+        added.add(SwapRequests.alias(name(), CopyMarkers.switchedAlias(name()), true));
         if (ofOld.containsKey(patternAlias())) {
-            added.add(new NewAlias(name(), patternAlias(), JsonNodeFactory.instance.objectNode()));
+            added.add(SwapRequests.alias(name(), patternAlias(), false));
         }
-        requireAccepted(
-                cluster.ask(api -> body.takesNameOf(old())
-                        ? TargetCluster.logDeletion(
-                                "index " + old(),
-                                "its name becomes an alias of " + name() + ", and a clone has its documents",
-                                api.swap(List.of(old()), added))
-                        : api.moveAliases(old(), List.copyOf(ofOld.keySet()), added)),
-                "the aliases could not be moved");
+        if (body.takesNameOf(old())) {
+            requests()
+                    .swap(
+                            List.of(old()),
+                            added,
+                            "its name becomes an alias of " + name() + ", and a clone has its documents");
+        } else {
+            requests()
+                    .require(
+                            api -> api.moveAliases(old(), List.copyOf(ofOld.keySet()), added),
+                            "the aliases could not be moved");
+        }
     }
 
     /**
@@ -264,30 +248,27 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
             return;
         }
         String failure = "index " + old() + " could not be hidden";
-        requireAccepted(
-                cluster.ask(api -> api.changeAliases(List.of(new AliasAction.Add(patternAlias(), old(), false)))),
-                failure);
+        requests()
+                .require(api -> api.changeAliases(List.of(new AliasAction.Add(patternAlias(), old(), false))), failure);
         // With the marker, the ClusterContent shows the index again if this request arrives after a revert.
-        requireAccepted(
-                cluster.ask(api -> api.putSettings(
-                        old(),
-                        Map.of(CopyMarkers.HIDDEN, Optional.of("true"), CopyMarkers.COPY_TO, Optional.of(name())))),
-                failure);
+        requests()
+                .require(
+                        api -> api.putSettings(
+                                old(),
+                                Map.of(
+                                        CopyMarkers.HIDDEN,
+                                        Optional.of("true"),
+                                        CopyMarkers.COPY_TO,
+                                        Optional.of(name()))),
+                        failure);
     }
 
     private String patternAlias() {
         return CopyMarkers.patternAlias(old());
     }
 
-    /**
-     * Fails the Migration after a refusal that lasts, so that the old index does not stay blocked. After a temporary
-     * one, the workflow waits.
-     */
-    private static void requireAccepted(Outcome<Done> outcome, String failure) {
-        if (outcome instanceof Outcome.Refused<Done>(var why) && !TemporaryRefusalRule.isTemporary(why)) {
-            throw new FailedException(ConnectionReason.Refused, failure + ": " + ErrorText.of(why));
-        }
-        TargetCluster.accepted(outcome);
+    private SwapRequests requests() {
+        return new SwapRequests(cluster, "");
     }
 
     /** Shows the new index. The old one stays hidden, and loses its policy, which could delete it. */

@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.Collection;
-import java.util.Set;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConnectionReason;
@@ -20,10 +18,11 @@ import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads the facts for the {@link IlmResumptionRule}, and makes its changes. */

@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.ReplacedIndex;
@@ -57,8 +56,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A trial shows that each restored index can be cloned. A template then reserves the names, so that no client can
  *       create them while they are free.
- *   <li>Each existing index is blocked for writes, cloned to its copy, and counted.
- *   <li>The trial is repeated, because the copies have taken room. Then comes the swap: one request deletes all existing
+ *   <li>Each existing index is blocked for writes, cloned to its kept clone, and counted.
+ *   <li>The trial is repeated, because the kept clones have taken room. Then comes the swap: one request deletes all existing
  *       indices, and gives the restored ones their aliases, the {@link ParkedAliases} and the {@link StandInAliases}.
  *   <li>Each restored index is cloned to the free name, where it is hidden so that no pattern finds both. One request
  *       deletes it, and moves the aliases to the clone.
@@ -85,7 +84,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     /** The indices that belong to one name, as the cluster has them now. Each is null if it does not exist. */
     private record Place(
-            Existing recorded, String source, IndexDetails named, IndexDetails copy, IndexDetails restored) {
+            Existing recorded, String source, IndexDetails named, IndexDetails kept, IndexDetails restored) {
         String name() {
             return recorded.name();
         }
@@ -106,15 +105,16 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                     RestoreReason.NotCounted, "not each restored index could be compared with the snapshot");
         }
         places.forEach(this::requireReplaceable);
-        if (places.stream().noneMatch(place -> place.copy() != null)) {
+        if (places.stream().noneMatch(place -> place.kept() != null)) {
             requireQuiet();
             places.forEach(this::tryClone);
         }
-        requireAccepted(
-                cluster().ask(api -> api.reserveNames(replacement.label(), replacement.names())),
-                "the names could not be reserved, for example because another Restore replaces the same index");
-        places.forEach(this::startCopy);
-        places.forEach(this::awaitCopy);
+        requests()
+                .require(
+                        api -> api.reserveNames(replacement.label(), replacement.names()),
+                        "the names could not be reserved, for example because another Restore replaces the same index");
+        places.forEach(this::startKeptClone);
+        places.forEach(this::awaitKeptClone);
         try {
             swap(places);
         } catch (WaitingException e) {
@@ -158,14 +158,14 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
             throw new WaitingException(RestoreReason.PuttingBack, "a restored index has not been deleted yet");
         }
         cluster().require(api -> api.releaseNames(replacement.label()));
-        List<ReplacedIndex> kept = new ArrayList<>();
+        List<ReplacedIndex> replaced = new ArrayList<>();
         Map<String, RestoredIndex> inPlace = new TreeMap<>();
         for (Place place : places) {
-            if (place.copy() != null && !deleteRedundantCopy(place)) {
-                kept.add(new ReplacedIndex(
+            if (place.kept() != null && !deleteRedundantClone(place)) {
+                replaced.add(new ReplacedIndex(
                         place.name(),
-                        place.copy().name(),
-                        count(place.copy()) instanceof Counted.Of(var count) ? count.documents() : null));
+                        place.kept().name(),
+                        count(place.kept()) instanceof Counted.Of(var count) ? count.documents() : null));
             }
             if (isSwapped(place) && made(place) != null) {
                 continueSeries(place);
@@ -175,7 +175,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                                 Identity.of(place.named()), made(place).originals()));
             }
         }
-        at.run().write(at.restore().getStatus().toBuilder().replaced(kept).build());
+        at.run().write(at.restore().getStatus().toBuilder().replaced(replaced).build());
         Map<String, String> targets = new TreeMap<>();
         places.forEach(place -> targets.put(place.source(), place.name()));
         return record.withIndices(record.names(), targets, record.missing()).withRestored(inPlace);
@@ -211,14 +211,14 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     /**
      * Whether the swap is done for this name: the restored index has the alias that the swap gives it. When that index
-     * is gone too, the index with the name and the copy show it.
+     * is gone too, the index with the name and the kept clone show it.
      */
     private boolean isSwapped(Place place) {
         return place.restored() != null
                 ? place.restored().aliases().contains(replacement.alias())
                 : place.named() != null
                         && !place.hasExisting()
-                        && (place.copy() != null || replacement.hasBlocked(place.named()));
+                        && (place.kept() != null || replacement.hasBlocked(place.named()));
     }
 
     private void requireReplaceable(Place place) {
@@ -250,7 +250,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                     RestoreReason.PuttingBack, "a snapshot is running: the indices are replaced when it has ended");
         }
         for (String name : replacement.names()) {
-            if (!SwapRule.hasAllPrimaries(shards(name))) {
+            if (!SwapRule.hasAllPrimaries(requests().shards(name))) {
                 throw new WaitingException(
                         RestoreReason.ShardsMissing,
                         "index " + name
@@ -260,9 +260,9 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     }
 
     private boolean isInSnapshot() {
-        Set<String> busy = cluster().require(DataApi::indicesInRunningSnapshots);
-        return Stream.concat(replacement.names().stream(), record.targetNames().stream())
-                .anyMatch(busy::contains);
+        return requests()
+                .isInSnapshot(Stream.concat(replacement.names().stream(), record.targetNames().stream())
+                        .toList());
     }
 
     /**
@@ -271,11 +271,16 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
      */
     private void tryClone(Place place) {
         deleteTrial();
-        Map<String, Optional<String>> settings = withoutAgeFromName(place.restored());
+        Map<String, Optional<String>> settings = new TreeMap<>();
+        // ILM would refuse a name that lacks the date. A server without ILM does not know the setting.
+        if (place.restored().settings().containsKey(OriginalIndex.AGE_FROM_NAME)) {
+            settings.put(OriginalIndex.AGE_FROM_NAME, Optional.empty());
+        }
         settings.put("index.number_of_replicas", Optional.of("0"));
-        requireAccepted(
-                cluster().ask(api -> api.cloneIndex(place.restored().name(), replacement.trialName(), settings)),
-                "the restored index could not be cloned");
+        requests()
+                .require(
+                        api -> api.cloneIndex(place.restored().name(), replacement.trialName(), settings),
+                        "the restored index could not be cloned");
         if (!await(
                 replacement.trialName(),
                 SwapRule::hasAllPrimaries,
@@ -323,55 +328,28 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
         cluster().require(api -> api.putSettings(place.name(), lifted));
     }
 
-    private void startCopy(Place place) {
-        if (place.copy() != null) {
+    private void startKeptClone(Place place) {
+        if (place.kept() != null) {
             return;
         }
+        String failure = place.name() + " could not be blocked";
         if (!SwapRule.isBlocked(place.named()) && !replacement.hasBlocked(place.named())) {
-            requireAccepted(
-                    cluster()
-                            .ask(api -> api.putSettings(
-                                    place.name(), Map.of(Replacement.BLOCKED_BY, Optional.of(replacement.id())))),
-                    place.name() + " could not be blocked");
+            Map<String, Optional<String>> marker = Map.of(Replacement.BLOCKED_BY, Optional.of(replacement.id()));
+            requests().require(api -> api.putSettings(place.name(), marker), failure);
         }
-        requireAccepted(cluster().ask(api -> api.blockWrites(place.name())), place.name() + " could not be blocked");
-        Map<String, Optional<String>> settings = cloneSettings(place.named(), true);
-        settings.putAll(withoutAgeFromName(place.named()));
-        // A pipeline that an index names cannot be deleted.
-        Stream.of(Replacement.POLICY, Replacement.BLOCKED_BY, "index.default_pipeline", "index.final_pipeline")
-                .forEach(key -> settings.put(key, Optional.empty()));
-        requireAccepted(
-                cluster().ask(api -> api.cloneIndex(place.name(), replacement.copyName(place.recorded()), settings)),
-                place.name() + " could not be copied");
+        requests().require(api -> api.blockWrites(place.name()), failure);
+        requests()
+                .keep(
+                        place.named(),
+                        replacement.keptName(place.recorded()),
+                        Replacement.BLOCKED_BY,
+                        NewRestore.COPY_OF);
     }
 
-    /**
-     * The change that keeps ILM from reading the age of a clone from its name: ILM refuses one whose name lacks the
-     * date. It is empty unless the source has that setting, which a server without ILM does not know.
-     */
-    private static Map<String, Optional<String>> withoutAgeFromName(IndexDetails source) {
-        Map<String, Optional<String>> settings = new TreeMap<>();
-        if (source.settings().containsKey(OriginalIndex.AGE_FROM_NAME)) {
-            settings.put(OriginalIndex.AGE_FROM_NAME, Optional.empty());
-        }
-        return settings;
-    }
-
-    /** The settings for a clone of this index. They include the number of replicas, which a clone does not inherit. */
-    private static Map<String, Optional<String>> cloneSettings(IndexDetails source, boolean hidden) {
-        return new TreeMap<>(Map.of(
-                "index.number_of_replicas",
-                Optional.of(Integer.toString(source.replicas())),
-                Replacement.HIDDEN,
-                hidden ? Optional.of("true") : Optional.empty(),
-                NewRestore.COPY_OF,
-                Optional.empty()));
-    }
-
-    private void awaitCopy(Place place) {
-        String copy = replacement.copyName(place.recorded());
+    private void awaitKeptClone(Place place) {
+        String clone = replacement.keptName(place.recorded());
         String progress = "copying index " + place.name() + " with a replica, if it has one" + MEANWHILE;
-        if (!await(copy, shards -> SwapRule.isAsSafe(shards, shards(place.name())), progress)) {
+        if (!await(clone, shards -> SwapRule.isAsSafe(shards, requests().shards(place.name())), progress)) {
             throw notReplaced(place, "no node has taken all shards of its copy" + NO_ROOM);
         }
     }
@@ -383,7 +361,9 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
      */
     private boolean await(String index, Predicate<IndexShards> isReady, String progress) {
         Instant moved = at.run().now();
-        for (IndexShards shards = shards(index); !isReady.test(shards); shards = shards(index)) {
+        for (IndexShards shards = requests().shards(index);
+                !isReady.test(shards);
+                shards = requests().shards(index)) {
             Duration patience = shards.copies().stream().anyMatch(IndexSwap::isRefusedPrimary)
                     ? REFUSAL_LASTS
                     : RestorePolicy.NODE_RETURNS;
@@ -427,15 +407,11 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
             aliases.addAll(aliases(place.name(), restored));
             if (!place.recorded().hidden()) {
                 StandInAliases.of(place.name())
-                        .forEach(alias ->
-                                aliases.add(new NewAlias(restored, alias, JsonNodeFactory.instance.objectNode())));
+                        .forEach(alias -> aliases.add(SwapRequests.alias(restored, alias, false)));
             }
             // With this alias, the request also cannot delete a later index of the same name if it arrives twice.
-            aliases.add(new NewAlias(
-                    restored,
-                    replacement.alias(),
-                    JsonNodeFactory.instance.objectNode().put("is_hidden", true)));
-            List<SwapRule.Seen> seen = see(place.name(), replacement.copyName(place.recorded()), restored);
+            aliases.add(SwapRequests.alias(restored, replacement.alias(), true));
+            List<SwapRule.Seen> seen = see(place.name(), replacement.keptName(place.recorded()), restored);
             Optional<String> objection =
                     SwapRule.objection(place.recorded(), made(place), seen.get(0), seen.get(1), seen.get(2));
             if (objection.isPresent()) {
@@ -443,16 +419,10 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
             }
         }
         requireNoLateSnapshot();
-        String copies = ShortList.of(replacement.indices().values().stream()
-                .map(replacement::copyName)
+        String clones = ShortList.of(replacement.indices().values().stream()
+                .map(replacement::keptName)
                 .toList());
-        requireAccepted(
-                cluster()
-                        .ask(api -> TargetCluster.logDeletion(
-                                "index " + ShortList.of(replacement.names()),
-                                "spec.conflict is Replace, and the documents are in " + copies,
-                                api.swap(replacement.names(), aliases))),
-                "the indices could not be swapped");
+        requests().swap(replacement.names(), aliases, "spec.conflict is Replace, and the documents are in " + clones);
     }
 
     /**
@@ -474,10 +444,15 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     private Optional<WaitingException> takeName(Place place) {
         String restored = place.restored().name();
         if (place.named() == null) {
-            Map<String, Optional<String>> settings = cloneSettings(
-                    place.restored(),
-                    place.recorded().hidden()
-                            || !standIns(place, place.restored()).isEmpty());
+            boolean isHidden = place.recorded().hidden()
+                    || !standIns(place, place.restored()).isEmpty();
+            // A clone does not inherit the number of replicas.
+            Map<String, Optional<String>> settings = new TreeMap<>();
+            settings.put(
+                    "index.number_of_replicas",
+                    Optional.of(Integer.toString(place.restored().replicas())));
+            settings.put(Replacement.HIDDEN, isHidden ? Optional.of("true") : Optional.empty());
+            settings.put(NewRestore.COPY_OF, Optional.empty());
             settings.put(Replacement.BLOCKED_BY, Optional.of(replacement.id()));
             cluster().require(api -> api.blockWrites(restored));
             if (cluster().ask(api -> api.cloneIndex(restored, place.name(), settings))
@@ -518,7 +493,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                                         + " this name. Do not restore or delete it. The restored documents are in "
                                         + place.restored().name()
                                         + ", which answers for its aliases, and the earlier ones are in "
-                                        + replacement.copyName(place.recorded()),
+                                        + replacement.keptName(place.recorded()),
                                 "Make room on the disks, or correct the allocation settings, and the Restore goes on")
                         .followedBy(at.commands().request("To see the cause", "GET", "/_cluster/allocation/explain")));
     }
@@ -538,15 +513,16 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     private String notInPlace(Place place, String why) {
         return "the restored index " + place.restored().name() + " cannot take the name " + place.name() + ": " + why
                 + ". It has the aliases, and refuses writes. The earlier documents are in "
-                + replacement.copyName(place.recorded());
+                + replacement.keptName(place.recorded());
     }
 
-    private boolean deleteRedundantCopy(Place place) {
+    private boolean deleteRedundantClone(Place place) {
         if (!place.hasExisting()
-                || !SwapRule.isCopyRedundant(place.recorded(), place.named(), shards(place.name()), place.copy())) {
+                || !SwapRule.isCloneRedundant(
+                        place.recorded(), place.named(), requests().shards(place.name()), place.kept())) {
             return false;
         }
-        cluster().deleteIndex(place.copy().name(), "it is a copy of " + place.name() + ", which was not replaced");
+        cluster().deleteIndex(place.kept().name(), "it is a copy of " + place.name() + ", which was not replaced");
         return true;
     }
 
@@ -578,7 +554,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     private List<Place> read() {
         Set<String> names = new HashSet<>(replacement.names());
         names.addAll(replacement.targets().values());
-        replacement.indices().values().forEach(index -> names.add(replacement.copyName(index)));
+        replacement.indices().values().forEach(index -> names.add(replacement.keptName(index)));
         Map<String, IndexDetails> there = byName(names);
         List<Place> places = new ArrayList<>();
         replacement.indices().forEach((source, index) -> {
@@ -589,7 +565,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                     index,
                     source,
                     there.get(index.name()),
-                    there.get(replacement.copyName(index)),
+                    there.get(replacement.keptName(index)),
                     isOurs ? restored : null));
         });
         return places;
@@ -600,35 +576,18 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 .read(names).stream().collect(Collectors.toMap(IndexDetails::name, index -> index));
     }
 
-    /** The shards of an index; without copies if it does not exist. */
-    private IndexShards shards(String index) {
-        List<IndexShards> found = cluster().ask(api -> api.existingShardStates(List.of(index)));
-        return found.isEmpty() ? new IndexShards(index, List.of()) : found.getFirst();
-    }
-
     /** The index that the restore has created for this place; null if it has not started. */
     private RestoredIndex made(Place place) {
         return Copies.of(record.made()).get(replacement.temporaryName(place.source()));
     }
 
-    /**
-     * Throws if a request was refused: a wait if the refusal is temporary, else a failure. Before the swap, that ends
-     * the Restore, so that the existing indices do not stay blocked.
-     */
-    private static <T> void requireAccepted(Outcome<T> outcome, String failure) {
-        if (outcome instanceof Outcome.Refused<T>(var why)) {
-            // An earlier request for the same clone can have arrived late.
-            if (TemporaryRefusalRule.isTemporary(why) || why.type().equals("resource_already_exists_exception")) {
-                throw new WaitingException(
-                        ConnectionReason.Refused, failure + " yet: " + ErrorText.of(why) + MEANWHILE);
-            }
-            throw new FailedException(ConnectionReason.Refused, failure + ": " + ErrorText.of(why));
-        }
-    }
-
     private static FailedException notReplaced(Place place, String why) {
         return new FailedException(
                 RestoreReason.RestoreFailed, "index " + place.name() + " was not replaced: " + why + AGAIN);
+    }
+
+    private SwapRequests requests() {
+        return new SwapRequests(cluster(), MEANWHILE);
     }
 
     private ParkedAliases parked() {

@@ -1,18 +1,18 @@
 package dev.shardwright.snapshot.restore;
 
-import java.time.Instant;
-import dev.shardwright.snapshot.verification.MemberNames;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.record.AgeHoldRule;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.verification.MemberNames;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,8 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
         List<IndexDetails> restored = new RestoredIndices(at.cluster())
                 .read(record.targetNames()).stream().filter(record::hasMade).toList();
         // An index whose policy was removed by its setting keeps its state.
-        Map<String, PolicyState> states = new IlmResumption(at.cluster()).states(ManagedBy.of(restored).keySet());
+        Map<String, PolicyState> states =
+                new IlmResumption(at.cluster()).states(ManagedBy.of(restored).keySet());
         Map<String, IlmResumption.Refusal> refusals = change(restored, states);
         LifecycleReport report = new LifecycleReport(at.commands());
         Map<String, ManagedBy> refused = new TreeMap<>();
@@ -38,7 +39,8 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                 ManagedBy managed = new ManagedBy(ManagedBy.policyOf(index).orElseThrow(), Map.of());
                 refused.put(index.name(), managed.withLostSettings(index, states.get(index.name())));
                 report.unmanaged(index, Optional.of(managed.policy()), isBlocked);
-                report.notResumed(index.name(), ErrorText.of(refusals.get(index.name()).why()));
+                report.notResumed(
+                        index.name(), ErrorText.of(refusals.get(index.name()).why()));
             } else if (AgeHoldRule.isHeld(index)) {
                 // The snapshot can have an age that an earlier Restore has held.
                 report.unmanaged(index, Optional.empty(), isBlocked);
@@ -87,7 +89,8 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
         refused.keySet().forEach(index -> at.cluster().require(api -> api.removePolicy(index)));
         for (IndexDetails index : restored) {
             ManagedBy lost = saved.coverage().policies().get(index.name());
-            boolean isRemoved = refused.containsKey(index.name()) || ManagedBy.policyOf(index).isEmpty();
+            boolean isRemoved = refused.containsKey(index.name())
+                    || ManagedBy.policyOf(index).isEmpty();
             if (isRemoved && lost != null && !lost.settings().isEmpty()) {
                 at.cluster().ask(api -> api.putSettings(index.name(), lost.asChanges()));
             }

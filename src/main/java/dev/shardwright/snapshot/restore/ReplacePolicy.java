@@ -82,7 +82,7 @@ record ReplacePolicy() implements RestorePolicy {
                         .map(to -> "these indices may be blocked for writes, or missing: " + ShortList.of(to.names())
                                 + ". Their documents may be in "
                                 + ShortList.of(to.indices().values().stream()
-                                        .map(to::copyName)
+                                        .map(to::keptName)
                                         .toList())
                                 + ", and their aliases on the restored indices " + ShortList.of(record.targetNames())
                                 + ". The index template " + to.label() + " may have to be deleted. Also, "

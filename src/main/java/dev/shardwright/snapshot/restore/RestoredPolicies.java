@@ -1,17 +1,16 @@
 package dev.shardwright.snapshot.restore;
 
-import java.util.HashSet;
-import dev.shardwright.snapshot.restore.plan.lifecycle.Rollovers;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
-import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.selection.IlmNames;
 import dev.shardwright.base.kubernetes.Timestamps;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
+import dev.shardwright.snapshot.restore.plan.lifecycle.Rollovers;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.verification.Counts;
@@ -19,6 +18,7 @@ import dev.shardwright.snapshot.verification.IndexCount;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,9 +46,11 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
             return managed;
         }
         Instant start = Timestamps.parse(at.restore().getStatus().startedAt()).orElseThrow();
-        IlmFacts.After after = new IlmFacts.After.Restore(start, managed, at.spec().keepsPolicies());
+        IlmFacts.After after =
+                new IlmFacts.After.Restore(start, managed, at.spec().keepsPolicies());
         List<IndexDetails> indices = new RestoredIndices(at.cluster()).read(managed.keySet());
-        IlmFacts facts = new IlmResumption(at.cluster()).read(after, indices.stream().filter(record::hasMade).toList(), states);
+        IlmFacts facts = new IlmResumption(at.cluster())
+                .read(after, indices.stream().filter(record::hasMade).toList(), states);
         Set<String> withState = new HashSet<>(states.keySet());
         withState.removeAll(change(facts));
         reportWhatIsLeft(facts, managed.keySet(), withState);
@@ -123,7 +125,8 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
             }
             Optional<String> alias = rollovers
                     .awaitedAlias(index)
-                    .filter(any -> !withState.contains(name) || facts.states().get(name).isAtRollover());
+                    .filter(any -> !withState.contains(name)
+                            || facts.states().get(name).isAtRollover());
             if (alias.isPresent() && !at.spec().keepsPolicies()) {
                 report.aliasStands(alias.get());
             } else if (alias.isPresent() && rollovers.writer(alias.get()).isEmpty()) {

@@ -115,7 +115,8 @@ class InterruptedActionsTest {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName("a shrunk index beside its source is used by a Migration, replaced by a recovery, and named by a Restore")
+    @DisplayName(
+            "a shrunk index beside its source is used by a Migration, replaced by a recovery, and named by a Restore")
     void shrinkWithItsResult(After after) {
         String result = saveShrinkWithResult();
         indices().forEach(index -> api.send("DELETE", "/" + index, null));
@@ -176,7 +177,9 @@ class InterruptedActionsTest {
         startIlm();
         expireEvents();
 
-        site.until("the end of the stream", () -> api.exchange("GET", "/_data_stream/events", null).status() == 404);
+        site.until(
+                "the end of the stream",
+                () -> api.exchange("GET", "/_data_stream/events", null).status() == 404);
     }
 
     // ---- what the snapshot has
@@ -259,8 +262,7 @@ class InterruptedActionsTest {
     private String move(String index, String action, String step) {
         var now = api.get("/_cluster/state/metadata/" + index).findPath("ilm");
         return """
-                {"current_step": {"phase": %s, "action": %s, "name": %s}, "next_step": {"phase": "warm", "action": "%s"%s}}"""
-                .formatted(
+                {"current_step": {"phase": %s, "action": %s, "name": %s}, "next_step": {"phase": "warm", "action": "%s"%s}}""".formatted(
                         now.get("phase"),
                         now.get("action"),
                         now.get("step"),

@@ -52,10 +52,8 @@ public final class IlmResumptionRule {
                 switch (facts.after()) {
                     case After.Restore restore
                     when restore.policies().containsKey(name) -> beginPolicyAgain(index, restore);
-                    case After.Recovery recovery
-                    when state(name).isPresent() -> beginActionAgain(index, recovery);
-                    case After.Migration migration
-                    when state(name).isPresent() -> finishAction(index, migration);
+                    case After.Recovery recovery when state(name).isPresent() -> beginActionAgain(index, recovery);
+                    case After.Migration migration when state(name).isPresent() -> finishAction(index, migration);
                     default -> List.of();
                 }));
         return all;

@@ -100,8 +100,8 @@ public record Replacement(String id, Map<String, Existing> indices, Boolean conc
         return indices.keySet().stream().collect(Collectors.toMap(source -> source, this::temporaryName));
     }
 
-    /** The name of the copy that keeps the documents of an existing index. */
-    public String copyName(Existing index) {
+    /** The name of the clone that keeps the documents of an existing index. */
+    public String keptName(Existing index) {
         return index.name().replaceAll(END_OF_NAME, name(CopyName.KEPT, Digest.shortOf(List.of(id, index.uuid()))));
     }
 

@@ -12,7 +12,10 @@ import dev.shardwright.snapshot.verification.DocumentCount;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides whether an index may be deleted while it is replaced. It has no side effects. */
+/**
+ * Decides whether an index may be deleted while it is replaced. For example, {@code orders} stays if it has had 12 writes,
+ * and its kept clone only 11.
+ */
 public final class SwapRule {
     private SwapRule() {}
 
@@ -45,7 +48,7 @@ public final class SwapRule {
      * @param verified the index that was restored and compared with the snapshot; null if there is none
      */
     public static Optional<String> objection(
-            Existing recorded, RestoredIndex verified, Seen existing, Seen copy, Seen restored) {
+            Existing recorded, RestoredIndex verified, Seen existing, Seen kept, Seen restored) {
         if (!existing.index().uuid().equals(recorded.uuid())) {
             return Optional.of("it was deleted and created again during the restore");
         }
@@ -54,12 +57,12 @@ public final class SwapRule {
                 || restored.finalCount().isEmpty()) {
             return Optional.of("the restored index has changed, or has lost a shard");
         }
-        if (!copy.index().hidden()
-                || !copy.index().aliases().isEmpty()
-                || copy.index().settings().containsKey(Replacement.POLICY)) {
+        if (!kept.index().hidden()
+                || !kept.index().aliases().isEmpty()
+                || kept.index().settings().containsKey(Replacement.POLICY)) {
             return Optional.of("an alias, a pattern or a lifecycle policy reaches its copy");
         }
-        return difference(existing, copy);
+        return difference(existing, kept);
     }
 
     /**
@@ -84,18 +87,18 @@ public final class SwapRule {
                         + from.operations() + " writes, and its copy " + to.documents() + " after " + to.operations());
     }
 
-    /** Whether each shard of the copy survives the loss of a node if that of the existing index does. */
-    public static boolean isAsSafe(IndexShards copy, IndexShards existing) {
+    /** Whether each shard of the kept clone survives the loss of a node if that of the existing index does. */
+    public static boolean isAsSafe(IndexShards kept, IndexShards existing) {
         return !existing.copies().isEmpty()
                 && existing.copies().stream()
                         .allMatch(shard ->
-                                started(copy, shard.shard()) >= Math.clamp(started(existing, shard.shard()), 1, 2));
+                                started(kept, shard.shard()) >= Math.clamp(started(existing, shard.shard()), 1, 2));
     }
 
-    /** Whether the copy has nothing that the existing index lacks, so that a Restore that gives up may delete it. */
-    public static boolean isCopyRedundant(
-            Existing recorded, IndexDetails existing, IndexShards shards, IndexDetails copy) {
-        return existing.uuid().equals(recorded.uuid()) && hasAllPrimaries(shards) && isBlocked(copy);
+    /** Whether the kept clone has nothing that the existing index lacks, so that a Restore that gives up may delete it. */
+    public static boolean isCloneRedundant(
+            Existing recorded, IndexDetails existing, IndexShards shards, IndexDetails kept) {
+        return existing.uuid().equals(recorded.uuid()) && hasAllPrimaries(shards) && isBlocked(kept);
     }
 
     public static boolean hasAllPrimaries(IndexShards shards) {

@@ -50,7 +50,7 @@ class StoredRestoreFormatsTest {
                 StoredSamples.read("restore.coverage.replace", Coverage.class).replacement();
 
         assertWritten("replace.temporary", stored.temporaryName("orders"));
-        assertWritten("replace.copy", stored.copyName(stored.indices().get("orders")));
+        assertWritten("replace.copy", stored.keptName(stored.indices().get("orders")));
     }
 
     @Test
@@ -63,7 +63,7 @@ class StoredRestoreFormatsTest {
                 .isEqualTo(text);
         assertThat(stored.temporaryName("orders")).isEqualTo(".shardwright.replace.a1b2c3d4e5.orders.copy");
         assertThat(stored.alias()).isEqualTo(".shardwright.replace.a1b2c3d4e5.copy");
-        assertThat(stored.copyName(stored.indices().get("orders")))
+        assertThat(stored.keptName(stored.indices().get("orders")))
                 .isEqualTo(".shardwright.kept.17c558424f.orders.copy");
     }
 
