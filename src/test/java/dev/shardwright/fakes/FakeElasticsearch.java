@@ -1,5 +1,6 @@
 package dev.shardwright.fakes;
 
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -200,9 +201,13 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         return refused(404, "repository_missing_exception", "[" + name + "] missing");
     }
 
+    /** The answer of a repository, if it is registered. */
+    private <T> Reply<Outcome<T>> in(String repository, Supplier<Reply<Outcome<T>>> answer) {
+        return repositories.containsKey(repository) ? answer.get() : noRepository(repository);
+    }
+
     private boolean isReadOnly(String repository) {
-        return repositories.containsKey(repository)
-                && repositories.get(repository).settings().containsKey("readonly");
+        return repositories.get(repository).settings().containsKey("readonly");
     }
 
     private <T> Reply<Outcome<T>> readOnly(String repository) {
@@ -412,19 +417,19 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
-        return accepted(snapshots.values().stream()
+        return in(repository, () -> accepted(snapshots.values().stream()
                 .map(s -> s.info(clock.instant()))
                 .map(info -> new ListedSnapshot(info.name(), info.uuid(), Optional.of(info.state())))
-                .toList());
+                .toList()));
     }
 
     @Override
     public Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
-        return accepted(names.stream()
+        return in(repository, () -> accepted(names.stream()
                 .map(snapshots::get)
                 .filter(s -> s != null && !s.unreadable)
                 .map(s -> s.summary(clock.instant()))
-                .toList());
+                .toList()));
     }
 
     @Override
@@ -432,17 +437,17 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         List<FakeSnapshot> since = snapshots.values().stream()
                 .filter(s -> !s.start.isBefore(start))
                 .toList();
-        return since.stream().anyMatch(s -> s.unreadable)
+        return in(repository, () -> since.stream().anyMatch(s -> s.unreadable)
                 ? refused(404, "snapshot_missing_exception", "a snapshot is missing")
                 : accepted(
-                        since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet()));
+                        since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet())));
     }
 
     @Override
     public Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
-        return accepted(snapshots.values().stream()
+        return in(repository, () -> accepted(snapshots.values().stream()
                 .map(s -> s.info(clock.instant()).uuid())
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet())));
     }
 
     @Override
@@ -452,26 +457,26 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
-        return accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant())));
+        return in(repository, () -> accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant()))));
     }
 
     @Override
     public Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
-        return snapshots.containsKey(name)
+        return in(repository, () -> snapshots.containsKey(name)
                 ? accepted(snapshots.get(name).indices.keySet().stream()
                         .collect(Collectors.toMap(
                                 index -> index,
                                 index -> snapshots.get(name).sizes.getOrDefault(index, 1000L))))
-                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing");
+                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
     }
 
     @Override
     public Reply<Outcome<Map<String, Integer>>> shardCounts(String repository, String name) {
-        return snapshots.containsKey(name)
+        return in(repository, () -> snapshots.containsKey(name)
                 ? accepted(snapshots.get(name).indices.values().stream()
                         .filter(index -> !index.lacking)
                         .collect(Collectors.toMap(index -> index.name, index -> index.shards.size())))
-                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing");
+                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
     }
 
     @Override
@@ -484,6 +489,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Done>> deleteSnapshot(String repository, String name) {
+        if (!repositories.containsKey(repository)) {
+            return noRepository(repository);
+        }
         if (isReadOnly(repository) && snapshots.containsKey(name)) {
             return readOnly(repository);
         }
@@ -495,6 +503,9 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     /** All indices appear at once, and their shards are copied later. */
     @Override
     public Reply<Outcome<Done>> startRestore(String repository, String name, NewRestore restore) {
+        if (!repositories.containsKey(repository)) {
+            return noRepository(repository);
+        }
         if (restore.featureStates().stream().anyMatch(absentFeatures::contains)) {
             return refused(500, "snapshot_restore_exception", "those features are not installed on the current master");
         }

@@ -31,7 +31,7 @@ class SnapshotContractTest {
     void withoutTheRepositoryOrTheSnapshot(Site site) {
         String repository = site.name("empty");
         Node.assertAgree(site, node -> {
-            node.note("read", node.api().snapshot(repository, SNAPSHOT));
+            askAbout(node, "no repository", repository);
             node.note("verify", node.api().verifyRepository(repository));
             node.note("take", node.api().startSnapshot(repository, SNAPSHOT, of(List.of())));
             node.note("deregister", node.api().deleteRepository(repository));

@@ -1,5 +1,6 @@
 package dev.shardwright.simulation.backups;
 
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.State;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -103,7 +104,9 @@ final class RecoveryStory {
         if (plot == Plot.FeatureIsLeftOut) {
             data.absentFeatures.add("kibana");
         }
-        for (SnapshotRepository original : ORIGINAL.repositories()) {
+        // If the named repository is read before the other one is registered, it is read again after ten seconds.
+        List<SnapshotRepository> all = ORIGINAL.repositories();
+        for (SnapshotRepository original : plot == Plot.Undisturbed ? all.reversed() : all) {
             if (plot == Plot.RehearsalBesideTheOriginal) {
                 namespace.apply(original, Optional.of("elsewhere")).others.add(original);
             } else {
@@ -183,6 +186,13 @@ final class RecoveryStory {
             hasTurned = true;
             turn();
         }
+        // An earlier deletion would start another attempt with the last choice, whose failure stops the recovery.
+        if (plot == Plot.BucketIsEmptyAfterAFailure
+                && RecoveryChoice.in(namespace.repositories.getFirst().resource)
+                        .filter(choice -> choice.snapshot() == null)
+                        .isPresent()) {
+            deleteRestores();
+        }
         if (plot.failsOnce && !hasFailed && data.indices.containsKey("orders")) {
             // An interrupted attempt is repeated, and one with a corrupt file is not.
             data.indices
@@ -214,7 +224,6 @@ final class RecoveryStory {
                 namespace.repositories.clear();
             }
             case BucketIsEmptyAfterAFailure -> {
-                deleteRestores();
                 data.snapshots.clear();
                 namespace.repositories.forEach(SimulatedRepository::wake);
             }

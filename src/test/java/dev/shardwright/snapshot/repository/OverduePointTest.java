@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.repository;
 
+import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConnectionReason;
@@ -308,6 +309,7 @@ class OverduePointTest {
 
     private void schedule(String name, String spec, String template) {
         if (template.equals(ELSEWHERE)) {
+            world.registered.put("new", new RepositoryInfo("fs", Optional.empty(), Map.of()));
             world.kubernetes.add(Serialization.unmarshal("""
                     metadata: {name: new, namespace: ns, uid: new, generation: 1, creationTimestamp: '2026-05-02T00:00:00Z'}
                     spec: {clusterRef: {name: es}, fs: {location: /new}}
