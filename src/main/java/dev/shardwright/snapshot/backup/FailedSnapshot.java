@@ -111,7 +111,7 @@ record FailedSnapshot(WorkflowRun<Snapshot, SnapshotStatus> run, SnapshotReferen
         boolean isKnown = Conditions.find(run.resource(), SnapshotStatusFactory.SUCCEEDED)
                 .filter(SnapshotReason.RepositoryUnreadable::isOf)
                 .isPresent();
-        if (why.type().startsWith("repository_") && !isKnown) {
+        if (Refusals.isOfRepository(why) && !isKnown) {
             evidence().ifPresent(evidence -> evidence.requestCheck(run.resource()));
         }
     }

@@ -15,19 +15,15 @@ final class Refusals {
     private Refusals() {}
 
     static RuntimeException of(ErrorResponse why) {
-        return switch (why.type()) {
-            case "concurrent_snapshot_execution_exception" ->
-                new WaitingException(
-                        SnapshotReason.AnotherSnapshotRuns,
-                        "waiting, because Elasticsearch is taking or deleting another snapshot in this"
-                                + " repository: " + ErrorText.steady(why.reason()));
-            case "repository_missing_exception", "repository_exception", "repository_verification_exception" ->
-                new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
-            default -> ofOthers(why);
-        };
-    }
-
-    private static RuntimeException ofOthers(ErrorResponse why) {
+        if (isOfRepository(why)) {
+            return new WaitingException(SnapshotReason.RepositoryUnreadable, ErrorText.of(why));
+        }
+        if (why.type().equals("concurrent_snapshot_execution_exception")) {
+            return new WaitingException(
+                    SnapshotReason.AnotherSnapshotRuns,
+                    "waiting, because Elasticsearch is taking or deleting another snapshot in this repository: "
+                            + ErrorText.steady(why.reason()));
+        }
         if (why.type().contains("snapshot_name") && why.reason().contains("already")) {
             return new WaitingException(
                     SnapshotReason.NameInUse, ErrorText.of(why)); // the repository does not list it yet
@@ -43,5 +39,15 @@ final class Refusals {
                 ? new FailedException(
                         ConnectionReason.Refused, "Elasticsearch refused the snapshot: " + ErrorText.of(why))
                 : new WaitingException(SnapshotReason.NotAccepted, ErrorText.of(why));
+    }
+
+    /**
+     * Whether a check of the repository can end the refusal. Version 9.5 reports a read-only registration as an illegal
+     * argument: "[backups] repository is readonly", or "cannot create snapshot in a readonly repository".
+     */
+    static boolean isOfRepository(ErrorResponse why) {
+        return why.type().startsWith("repository_")
+                || why.reason().contains("repository is readonly")
+                || why.reason().contains("readonly repository");
     }
 }

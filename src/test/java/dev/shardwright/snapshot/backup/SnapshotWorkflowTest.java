@@ -217,6 +217,9 @@ class SnapshotWorkflowTest {
                 "409 | concurrent_snapshot_execution_exception | a deletion is in-progress     | AnotherSnapshotRuns",
                 "404 | repository_missing_exception            | [r] missing                   | RepositoryUnreadable",
                 "500 | repository_exception                    | concurrent modification       | RepositoryUnreadable",
+                "500 | repository_exception                    | [r] repository is readonly    | RepositoryUnreadable",
+                "400 | illegal_argument_exception              | [r] repository is readonly    | RepositoryUnreadable",
+                "400 | illegal_argument_exception | [r] cannot create snapshot in a readonly repository | RepositoryUnreadable",
                 "400 | invalid_snapshot_name_exception         | the same name already exists  | NameInUse",
                 "400 | snapshot_name_already_in_use_exception  | the same name already exists  | NameInUse",
                 "500 | snapshot_exception                      | no longer master              | NotAccepted",
@@ -237,6 +240,7 @@ class SnapshotWorkflowTest {
             value = {
                 "400 | illegal_argument_exception      | no such feature               | Refused",
                 "400 | invalid_snapshot_name_exception | must be lower case            | Refused",
+                "400 | illegal_argument_exception      | no such feature [readonly]    | Refused",
                 "500 | illegal_argument_exception      | for good                      | Refused",
                 "500 | snapshot_exception              | Indices don't have primary shards [a] | ShardsMissing",
             })
