@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.TargetCluster;
@@ -64,7 +66,7 @@ record RestoreVerifier(RestoreRun at, TargetClusters clusters, RestoreRecord rec
                 ? Comparison.of(record, remembered, found, exceptions(remembered))
                 : compareWithCluster(found, shards);
         return spec.verification() == Verification.CountsAndSamples
-                ? comparison.with(SampleComparison.of(record.targets(), remembered, documents(remembered)))
+                ? comparison.with(SampleComparison.of(record.targets(), remembered, documents(remembered, shards)))
                 : comparison;
     }
 
@@ -123,12 +125,27 @@ record RestoreVerifier(RestoreRun at, TargetClusters clusters, RestoreRecord rec
     }
 
     /** Reads the documents that the Snapshot has recorded. */
-    private Map<String, Outcome<Documents>> documents(Counts remembered) {
+    private Map<String, Outcome<Documents>> documents(Counts remembered, Map<String, Integer> shards) {
         Map<String, Outcome<Documents>> documents = new TreeMap<>();
-        SampleComparison.keys(record.targets(), remembered)
-                .forEach((index, keys) -> documents.put(
-                        index, at.run().retry(() -> at.cluster().ask(api -> api.documents(index, keys)))));
+        Map<String, List<DocumentKey>> keys = SampleComparison.keys(record.targets(), remembered);
+        for (CountIndex index : indices(keys.keySet(), shards::get)) {
+            at.run()
+                    .retry(() -> at.cluster().ask(api -> read(api, index, keys.get(index.name()))))
+                    .ifPresent(found -> documents.put(index.name(), found));
+        }
         return documents;
+    }
+
+    /**
+     * The documents; empty if their index is closed, blocked or deleted. Elasticsearch then refuses each document by
+     * itself, as it does for a busy shard, so a count shows whether waiting helps.
+     */
+    private static Reply<Optional<Outcome<Documents>>> read(DataApi api, CountIndex index, List<DocumentKey> keys) {
+        Reply<Outcome<Documents>> reply = api.documents(index.name(), keys);
+        boolean isLasting = reply instanceof Reply.Failure<Outcome<Documents>> failure
+                && failure.problem() == FailureKind.MALFORMED
+                && index.run(api).asOptional().orElse(null) instanceof Counted.Not;
+        return isLasting ? Reply.answer(Optional.empty()) : reply.then(found -> Reply.answer(Optional.of(found)));
     }
 
     private Map<String, String> exceptions(Counts expected) {

@@ -1,5 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
+import dev.shardwright.base.elasticsearch.answer.FailureKind;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.snapshot.SnapshotMetadata;
@@ -16,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A replica lagged when the snapshot was taken, or an index could not be counted. */
+/** A replica lagged when the snapshot was taken, or an index could not be counted or read. */
 class RestoreCountsTest {
     private static final IndexCount FIVE = IndexCount.before(1, new DocumentCount("u", 5, 5));
 
@@ -80,6 +84,43 @@ class RestoreCountsTest {
         carry();
         lose(lost);
         world.endsWith(result);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "operations, closed, NotCounted",
+        "documents, closed, NotCounted",
+        "documents, blocked, NotCounted",
+        "documents, deleted, RestoreFailed"
+    })
+    void indexThatRefusesItsSamplesEndsTheRestore(String request, String change, String result) {
+        RestoreWorld sampled = new RestoreWorld(new CheckedCluster(), "verification: CountsAndSamples");
+        sampled.storeTwoIndices();
+        sampled.operator.before(request, () -> {
+            switch (change) {
+                case "closed" -> sampled.cluster.indices.get("a").open = false;
+                case "blocked" -> sampled.cluster.indices.get("a").settings.put("index.blocks.read", "true");
+                default -> sampled.cluster.indices.remove("a");
+            }
+        });
+
+        sampled.endsWith(result);
+
+        assertThat(sampled.cluster.indices.get("b").settings).isEqualTo(Map.of("index.number_of_replicas", "1"));
+    }
+
+    @Test
+    void samplesOfAnIndexThatCanBeCountedAreReadAgain() {
+        RestoreWorld sampled = new RestoreWorld(new CheckedCluster(), "verification: CountsAndSamples");
+        sampled.storeTwoIndices();
+        AtomicInteger failures = new AtomicInteger(5);
+        sampled.operator.problems = List.of(FailureKind.MALFORMED);
+        sampled.operator.outcomes =
+                receiver -> sampled.operator.request.equals("documents") && failures.getAndDecrement() > 0
+                        ? RequestOutcome.LostBefore
+                        : RequestOutcome.Answered;
+
+        sampled.endsWith("Verified");
     }
 
     private void store(int indices) {
