@@ -1,5 +1,6 @@
 package dev.shardwright.cli.change;
 
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
@@ -51,6 +52,12 @@ public final class HandOverCommand extends KubectlCommand {
     }
 
     private void handOver(StoredResource cluster) {
+        if (PromoteCommand.standby(cluster)
+                .filter(standby -> standby.stage() != StandbyStatus.Stage.Promoted)
+                .isPresent()) {
+            throw new CommandFailure("nothing was changed, because " + cluster.id() + " of " + kubectl.currentContext()
+                    + " is a standby. Run this command with the --context and the namespace of the site that serves clients");
+        }
         Optional<Integer> open = openRequest(cluster);
         if (open.isEmpty() && !cluster.isTrue("Ready")) {
             throw new CommandFailure("nothing was changed, because " + cluster.id() + " is not ready: "

@@ -231,7 +231,7 @@ public final class PromoteCommand extends ChangingCommand {
         return new ResourceName(OwnKind.SnapshotRepository, cluster.text("/spec/restoreFrom/repositoryRef/name"));
     }
 
-    private static Optional<StandbyStatus> standby(StoredResource cluster) {
+    static Optional<StandbyStatus> standby(StoredResource cluster) {
         return Optional.ofNullable(cluster.status(ElasticClusterStatus.class))
                 .map(ElasticClusterStatus::recovery)
                 .map(RecoveryStatus::standby);

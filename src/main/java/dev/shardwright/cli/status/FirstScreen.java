@@ -1,5 +1,6 @@
 package dev.shardwright.cli.status;
 
+import dev.shardwright.api.HandoverStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.KeptCopy;
@@ -101,6 +102,14 @@ final class FirstScreen {
         RecoveryPoint point = status.recoveryPoint();
         if (status.recovery() != null && status.recovery().isIn(StandbyStatus.Stage.Following)) {
             fact("Its data", StandbyData.text(status.recovery().standby()));
+            return;
+        }
+        HandoverStatus handover = status.handover();
+        if (handover != null && handover.stage() == HandoverStatus.Stage.Done && handover.snapshot() != null) {
+            fact(
+                    "A loss now",
+                    "costs no confirmed write: the cluster has handed over with snapshot "
+                            + Printable.message(handover.snapshot()));
             return;
         }
         if (point == null) {

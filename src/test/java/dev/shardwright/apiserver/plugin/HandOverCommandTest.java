@@ -81,6 +81,16 @@ class HandOverCommandTest {
     }
 
     @Test
+    void standbyNamesTheSiteThatMustHandOver() {
+        cluster("recovery: {state: Waiting, standby: {stage: Following}}\n" + conditions("Ready False Standby follows"));
+
+        assertThat(user.run("hand-over", "es").output())
+                .contains("is a standby", "--context")
+                .doesNotContain("not ready");
+        assertThat(annotation(HandoverStatus.REQUEST)).isEmpty();
+    }
+
+    @Test
     void failedBackupEndsTheWaitAndSaysThatWritesStayRefused() {
         cluster(READY);
         user.operatorWrites(

@@ -161,6 +161,20 @@ class StatusCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "'stage: Done, snapshot: last', costs no confirmed write",
+        "stage: Done, costs the writes of the last 3 hours",
+        "'stage: GivingUp, snapshot: last', costs the writes of the last 3 hours"
+    })
+    void aSiteThatHasHandedOverHasNoWritesToLose(String handover, String words) {
+        cluster(HEALTHY
+                + "handover: {number: 1, %s}\nrecoveryPoint: {repository: b, outcome: Restores, snapshot: s, startedAt: '%s'}"
+                        .formatted(handover, ago(Duration.ofHours(3))));
+
+        assertThat(user.run("status", "es").output()).contains(words);
+    }
+
+    @ParameterizedTest
     @CsvSource({"Healthy, 0", "Working, 0", "Stopped, 0", "Paused, 0", "Degraded, 2", "NeedsAction, 3", "Unavailable, 4"
     })
     void theExitCodeFollowsTheState(String state, int code) {

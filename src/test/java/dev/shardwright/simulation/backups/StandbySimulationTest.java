@@ -1,5 +1,7 @@
 package dev.shardwright.simulation.backups;
 
+import java.util.TreeSet;
+import java.util.Set;
 import static dev.shardwright.simulation.backups.TwoSites.BACKUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,6 +107,21 @@ class StandbySimulationTest {
     }
 
     @Test
+    void namedSnapshotPromotesAlsoAfterAFailedRefresh() {
+        TwoSites sites = following(1);
+        sites.publish(2, backup -> backup.indices.get("split").refusal = Optional.of("a file is missing"));
+        sites.await("a failure", () -> sites.message().contains("was not restored"));
+
+        sites.mayServe = true;
+        askForSnapshot(sites, sites.world.resource().live().getStatus().clusterUUID(), BACKUPS.get(1).name);
+        sites.pass(Duration.ofSeconds(5));
+
+        assertThat(sites.standby().orElseThrow().stage()).isNotEqualTo(Stage.Following);
+        sites.awaitServing();
+        sites.assertEquals(SECOND);
+    }
+
+    @Test
     void snapshotThatWasNamedForAnotherClusterPromotesNothing() {
         TwoSites sites = following(0);
         askForSnapshot(sites, "another", BACKUPS.get(0).name);
@@ -175,6 +192,20 @@ class StandbySimulationTest {
         assertThat(sites.standby().orElseThrow().stage()).isEqualTo(Stage.Promoted);
         assertThat(sites.namespace.attempts).hasSize(1);
         assertThat(sites.message()).contains("as expected", BACKUPS.get(2).name, "Closed again: closed");
+    }
+
+    @Test
+    void promotionDoesNotCallTheRepositoryThatItHasFollowedUnread() {
+        TwoSites sites = following(2);
+        Set<String> messages = new TreeSet<>();
+        sites.atEachWrite = () -> messages.add(sites.message());
+
+        sites.promote();
+        sites.awaitServing();
+
+        assertThat(messages)
+                .noneMatch(message -> message.contains("has not been read yet"))
+                .anyMatch(message -> message.contains("backups is read again"));
     }
 
     @Test

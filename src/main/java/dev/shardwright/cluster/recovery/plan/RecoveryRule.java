@@ -311,14 +311,10 @@ public record RecoveryRule(
     }
 
     private Step unread(SnapshotRepository repository) {
+        String first = RecoveryChoice.in(repository).isPresent() ? " is read again" : " has not been read yet";
+        String state = restores.isEmpty() ? first : " is read again after a failed attempt";
         return waiting(
-                quoting(
-                        repository,
-                        "SnapshotRepository " + name(repository)
-                                + (restores.isEmpty()
-                                        ? " has not been read yet"
-                                        : " is read again after a failed attempt")
-                                + whyUnread(repository)),
+                quoting(repository, "SnapshotRepository " + name(repository) + state + whyUnread(repository)),
                 isStalled(Conditions.in(repository)));
     }
 
