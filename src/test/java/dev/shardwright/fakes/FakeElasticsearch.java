@@ -1,6 +1,5 @@
 package dev.shardwright.fakes;
 
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -60,6 +59,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -417,19 +417,23 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<List<ListedSnapshot>>> listSnapshots(String repository) {
-        return in(repository, () -> accepted(snapshots.values().stream()
-                .map(s -> s.info(clock.instant()))
-                .map(info -> new ListedSnapshot(info.name(), info.uuid(), Optional.of(info.state())))
-                .toList()));
+        return in(
+                repository,
+                () -> accepted(snapshots.values().stream()
+                        .map(s -> s.info(clock.instant()))
+                        .map(info -> new ListedSnapshot(info.name(), info.uuid(), Optional.of(info.state())))
+                        .toList()));
     }
 
     @Override
     public Reply<Outcome<List<SnapshotSummary>>> snapshotSummaries(String repository, List<String> names) {
-        return in(repository, () -> accepted(names.stream()
-                .map(snapshots::get)
-                .filter(s -> s != null && !s.unreadable)
-                .map(s -> s.summary(clock.instant()))
-                .toList()));
+        return in(
+                repository,
+                () -> accepted(names.stream()
+                        .map(snapshots::get)
+                        .filter(s -> s != null && !s.unreadable)
+                        .map(s -> s.summary(clock.instant()))
+                        .toList()));
     }
 
     @Override
@@ -437,17 +441,22 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
         List<FakeSnapshot> since = snapshots.values().stream()
                 .filter(s -> !s.start.isBefore(start))
                 .toList();
-        return in(repository, () -> since.stream().anyMatch(s -> s.unreadable)
-                ? refused(404, "snapshot_missing_exception", "a snapshot is missing")
-                : accepted(
-                        since.stream().map(s -> s.info(clock.instant()).uuid()).collect(Collectors.toSet())));
+        return in(
+                repository,
+                () -> since.stream().anyMatch(s -> s.unreadable)
+                        ? refused(404, "snapshot_missing_exception", "a snapshot is missing")
+                        : accepted(since.stream()
+                                .map(s -> s.info(clock.instant()).uuid())
+                                .collect(Collectors.toSet())));
     }
 
     @Override
     public Reply<Outcome<Set<String>>> snapshotUuids(String repository) {
-        return in(repository, () -> accepted(snapshots.values().stream()
-                .map(s -> s.info(clock.instant()).uuid())
-                .collect(Collectors.toSet())));
+        return in(
+                repository,
+                () -> accepted(snapshots.values().stream()
+                        .map(s -> s.info(clock.instant()).uuid())
+                        .collect(Collectors.toSet())));
     }
 
     @Override
@@ -457,26 +466,32 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
 
     @Override
     public Reply<Outcome<Optional<SnapshotProgress>>> progress(String repository, String name) {
-        return in(repository, () -> accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant()))));
+        return in(
+                repository,
+                () -> accepted(Optional.ofNullable(snapshots.get(name)).map(s -> s.progress(clock.instant()))));
     }
 
     @Override
     public Reply<Outcome<Map<String, Long>>> indexSizes(String repository, String name) {
-        return in(repository, () -> snapshots.containsKey(name)
-                ? accepted(snapshots.get(name).indices.keySet().stream()
-                        .collect(Collectors.toMap(
-                                index -> index,
-                                index -> snapshots.get(name).sizes.getOrDefault(index, 1000L))))
-                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
+        return in(
+                repository,
+                () -> snapshots.containsKey(name)
+                        ? accepted(snapshots.get(name).indices.keySet().stream()
+                                .collect(Collectors.toMap(
+                                        index -> index,
+                                        index -> snapshots.get(name).sizes.getOrDefault(index, 1000L))))
+                        : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
     }
 
     @Override
     public Reply<Outcome<Map<String, Integer>>> shardCounts(String repository, String name) {
-        return in(repository, () -> snapshots.containsKey(name)
-                ? accepted(snapshots.get(name).indices.values().stream()
-                        .filter(index -> !index.lacking)
-                        .collect(Collectors.toMap(index -> index.name, index -> index.shards.size())))
-                : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
+        return in(
+                repository,
+                () -> snapshots.containsKey(name)
+                        ? accepted(snapshots.get(name).indices.values().stream()
+                                .filter(index -> !index.lacking)
+                                .collect(Collectors.toMap(index -> index.name, index -> index.shards.size())))
+                        : refused(404, "snapshot_missing_exception", "[" + name + "] is missing"));
     }
 
     @Override

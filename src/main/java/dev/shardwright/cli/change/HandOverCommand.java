@@ -1,9 +1,9 @@
 package dev.shardwright.cli.change;
 
-import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
+import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.cli.kubectl.KubectlCommand;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -55,8 +55,9 @@ public final class HandOverCommand extends KubectlCommand {
         if (PromoteCommand.standby(cluster)
                 .filter(standby -> standby.stage() != StandbyStatus.Stage.Promoted)
                 .isPresent()) {
-            throw new CommandFailure("nothing was changed, because " + cluster.id() + " of " + kubectl.currentContext()
-                    + " is a standby. Run this command with the --context and the namespace of the site that serves clients");
+            throw new CommandFailure(
+                    "nothing was changed, because " + cluster.id() + " of " + kubectl.currentContext()
+                            + " is a standby. Run this command with the --context and the namespace of the site that serves clients");
         }
         Optional<Integer> open = openRequest(cluster);
         if (open.isEmpty() && !cluster.isTrue("Ready")) {

@@ -1,8 +1,8 @@
 package dev.shardwright.cli.status;
 
-import dev.shardwright.api.HandoverStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterStatus;
+import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.KeptCopy;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;

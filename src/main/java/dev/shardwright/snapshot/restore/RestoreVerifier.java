@@ -1,7 +1,5 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.base.elasticsearch.data.DataApi;
-import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.TargetCluster;
@@ -9,6 +7,8 @@ import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.DocumentKey;
 import dev.shardwright.base.elasticsearch.index.IndexApi.Documents;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;

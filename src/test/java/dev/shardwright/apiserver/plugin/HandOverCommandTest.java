@@ -82,7 +82,8 @@ class HandOverCommandTest {
 
     @Test
     void standbyNamesTheSiteThatMustHandOver() {
-        cluster("recovery: {state: Waiting, standby: {stage: Following}}\n" + conditions("Ready False Standby follows"));
+        cluster("recovery: {state: Waiting, standby: {stage: Following}}\n"
+                + conditions("Ready False Standby follows"));
 
         assertThat(user.run("hand-over", "es").output())
                 .contains("is a standby", "--context")

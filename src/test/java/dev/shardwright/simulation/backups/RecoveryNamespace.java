@@ -202,10 +202,14 @@ public final class RecoveryNamespace extends NoKubernetes {
     @Override
     public <T extends HasMetadata> T create(T object) {
         world.interruptions().before("create Restore");
-        attempts.add(new RecoveryAttempt(this, operator, identified((Restore) object)));
+        add(identified((Restore) object));
         wakeCluster();
         world.interruptions().after("create Restore");
         return object;
+    }
+
+    void add(Restore restore) {
+        attempts.add(new RecoveryAttempt(this, operator, restore));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.shardwright.simulation.backups;
 
-import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.RecoveryStatus.State;
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.status.Conditions;

@@ -1,7 +1,5 @@
 package dev.shardwright.simulation.backups;
 
-import java.util.TreeSet;
-import java.util.Set;
 import static dev.shardwright.simulation.backups.TwoSites.BACKUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +37,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;

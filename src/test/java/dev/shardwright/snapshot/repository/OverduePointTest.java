@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.repository;
 
-import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ConnectionReason;
@@ -11,6 +10,7 @@ import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.directory.RecoveryState;
+import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;

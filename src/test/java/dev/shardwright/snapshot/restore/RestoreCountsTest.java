@@ -1,11 +1,9 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
-import dev.shardwright.base.elasticsearch.answer.FailureKind;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.base.elasticsearch.answer.FailureKind;
+import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.verification.CarriedCounts;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -115,8 +115,8 @@ class RestoreCountsTest {
         sampled.storeTwoIndices();
         AtomicInteger failures = new AtomicInteger(5);
         sampled.operator.problems = List.of(FailureKind.MALFORMED);
-        sampled.operator.outcomes =
-                receiver -> sampled.operator.request.equals("documents") && failures.getAndDecrement() > 0
+        sampled.operator.outcomes = receiver ->
+                sampled.operator.request.equals("documents") && failures.getAndDecrement() > 0
                         ? RequestOutcome.LostBefore
                         : RequestOutcome.Answered;
 
