@@ -13,7 +13,7 @@ def main() -> None:
     names = read_suite(Path()).level(parser.parse_args().level)
     times = Times(Path())
     for name in sorted(names, key=times.share, reverse=True):
-        print(f"{times.share(name) / 60:5.1f} min  {name}{'' if name in times.recorded else ' (mean)'}")
+        print(f"{times.share(name) / 60:5.1f} min  {name}{'' if name in times.recorded else ' (not recorded)'}")
     print(times.estimate(names))
 
 

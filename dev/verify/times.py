@@ -9,6 +9,10 @@ FILE = "dev/verify/times.txt"
 MEAN = "mean"
 
 
+def is_class(name: str) -> bool:
+    return name.endswith("Test")
+
+
 @dataclass(frozen=True)
 class Time:
     seconds: int
@@ -29,16 +33,22 @@ class Times:
         self.mean = self.recorded[MEAN].share if MEAN in self.recorded else 0
 
     def share(self, name: str) -> float:
-        return self.recorded[name].share if name in self.recorded else self.mean
+        """The mean is that of classes, and says nothing about a check."""
+        if name in self.recorded:
+            return self.recorded[name].share
+        return self.mean if is_class(name) else 0
 
     def estimate(self, names: list[str]) -> str:
         if not self.recorded:
             return f"No estimate: {FILE} has no times."
-        unrecorded = sum(name not in self.recorded for name in names)
-        return (
+        unrecorded = [name for name in names if name not in self.recorded]
+        text = (
             f"Estimate: {sum(map(self.share, names)) / 3600:.1f} hours on two cores, without the first builds. "
-            f"{unrecorded} of {len(names)} have no recorded time, and count with the mean of {self.mean / 60:.1f} min."
+            f"{sum(map(is_class, unrecorded))} of {sum(map(is_class, names))} classes have no recorded time, "
+            f"and count with the mean of {self.mean / 60:.1f} min."
         )
+        checks = ", ".join(name for name in unrecorded if not is_class(name))
+        return f"{text} These checks have none, and are not counted: {checks}." if checks else text
 
     def divide(self, names: list[str], machines: int) -> list[list[str]]:
         """Gives the longest to the machine with the least work. Each machine must come to the same result."""

@@ -79,12 +79,17 @@ def execute(command: str, clone: Path, log: Path, **variables: str) -> str | Non
     return f"exit code {code}, see {log.name}" if code else None
 
 
+def rotation(clone: Path) -> str:
+    """It depends only on the commit, so a repetition and each machine run the same part of a large matrix."""
+    return git("-C", clone, "rev-list", "--count", "HEAD")
+
+
 def run_check(name: str, command: str, clone: Path, results: Results) -> None:
     log = results.folder / f"{name}.log"
     print(f"{name}: running, with its output in {log}", flush=True)
     results.keep_failure(name)
     began = time.monotonic()
-    failure = execute(command, clone, log)
+    failure = execute(command, clone, log, ROTATION=rotation(clone))
     results.store(name, time.monotonic() - began, failure)
     print(f"{name}: {failure or 'passed'}", flush=True)
 
@@ -95,12 +100,10 @@ def run_classes(names: list[str], clone: Path, results: Results) -> None:
     for name in names:
         results.keep_failure(name)
     began = time.monotonic()
-    # It depends only on the commit, so a repetition and each machine run the same part of a large matrix.
-    rotation = git("-C", clone, "rev-list", "--count", "HEAD")
     try:
         # An interrupted test can leave a host stopped or cordoned.
         command = f"dev/cluster down && make e2e-full TESTS={','.join(names)}"
-        failure = execute(command, clone, log, E2E_CLASS_RESULTS=str(results.folder), ROTATION=rotation)
+        failure = execute(command, clone, log, E2E_CLASS_RESULTS=str(results.folder), ROTATION=rotation(clone))
     finally:
         execute("dev/cluster down", clone, log)
     print(f"end-to-end classes: {failure or 'passed'}, after {(time.monotonic() - began) / 60:.0f} min", flush=True)

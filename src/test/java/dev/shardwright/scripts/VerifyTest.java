@@ -32,8 +32,8 @@ class VerifyTest {
     void createRepository() throws Exception {
         scripts = new ScriptRunner(work).set("WORK", work.toString()).program("make", """
                 [ -z "$KUBECONFIG$WITHOUT" ] || exit 1
+                echo "$1 $ROTATION" >>"$WORK/rotations"
                 [ "$1" = e2e-full ] || { echo "$1" >>"$WORK/ran"; [ "$1" != "$FAILS" ]; exit; }
-                echo "$ROTATION" >>"$WORK/rotations"
                 for class in $(echo "${2#TESTS=}" | tr , ' '); do
                   [ "$class" != "$STOPS" ] || { kill "$(cat "$WORK/pid")"; exec tail -f /dev/null; }
                   [ "$class" != "$KILLS" ] || exec flock "$WORK/check" sh -c 'kill -9 "$(cat "$WORK/pid")"; tail -f /dev/null'
@@ -197,7 +197,8 @@ class VerifyTest {
         scripts.script("project/dev/verify/times.txt", "mean 3600 10 x\none 7200 1 x\nATest 7200 4 x\n");
         commit();
 
-        assertThat(verify("--shard=2/2").output()).contains("Estimate: 0.7 hours", "2 of 3 have no recorded time");
+        assertThat(verify("--shard=2/2").output())
+                .contains("Estimate: 0.6 hours", "1 of 2 classes have no recorded time", "are not counted: two.");
         assertThat(ran()).containsExactly("two", "ATest", "BTest");
         assertThat(runs("--shard=1/2")).containsExactly("one");
 
@@ -376,7 +377,8 @@ class VerifyTest {
         change(PRODUCT);
         verify("");
 
-        assertThat(Files.readAllLines(work.resolve("rotations"))).containsExactly("1", "1", "2");
+        assertThat(Files.readAllLines(work.resolve("rotations")))
+                .containsExactly("one 1", "two 1", "e2e-full 1", "e2e-full 1", "one 2", "two 2", "e2e-full 2");
     }
 
     @Test
