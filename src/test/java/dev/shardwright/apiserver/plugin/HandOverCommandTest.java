@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,7 @@ class HandOverCommandTest {
         assertThat(annotation(HandoverStatus.REQUEST)).isEqualTo("uuid/2");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void secondRunOnlyWaitsForTheHandoverThatIsUnderWay() {
         cluster("handover: {number: 3, stage: Done, snapshot: last}\n" + BLOCKED);
@@ -51,6 +54,7 @@ class HandOverCommandTest {
         assertThat(annotation(HandoverStatus.REQUEST)).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void refusalEndsTheCommandWithItsCause() {
         cluster(READY);
@@ -71,6 +75,7 @@ class HandOverCommandTest {
         assertThat(withdrawn.output()).contains("can lack writes").doesNotContain("promote es");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void clusterThatIsNotReadyGetsNoRequestThatCouldBlockItLater() {
         cluster(conditions("Ready Unknown Unreachable no answer"));
@@ -104,6 +109,7 @@ class HandOverCommandTest {
         assertThat(command.output()).contains("disk full", "can refuse writes", "hand-over es --give-up");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void givingUpWaitsUntilTheClusterAcceptsWrites() {
         cluster("handover: {number: 2, stage: Done, snapshot: last}\n" + BLOCKED);
@@ -119,6 +125,7 @@ class HandOverCommandTest {
         assertThat(annotation(HandoverStatus.GIVE_UP)).isEqualTo("uuid/2");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void printedPromoteRefusesTheSiteThatHandsOver() {
         cluster(

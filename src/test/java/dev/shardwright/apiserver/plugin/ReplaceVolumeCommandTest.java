@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.times.SuiteShare;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +68,7 @@ class ReplaceVolumeCommandTest {
         assertThat(isClaimDeleted()).isFalse();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aProblemOfTheOldVolumeDoesNotEndItsReplacement() {
         user.withStatus(

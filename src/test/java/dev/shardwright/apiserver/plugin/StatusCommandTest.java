@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.shardwright.apiserver.Kubectl;
+import dev.shardwright.times.SuiteShare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,7 @@ class StatusCommandTest {
                 """));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void eachCommandOnTheScreenStaysInTheContextOfTheUser() {
         cluster("""
@@ -120,6 +123,7 @@ class StatusCommandTest {
                 .allSatisfy(line -> assertThat(line).containsOnlyOnce(context));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theNameOfAPodLeadsToItsCluster() {
         user.kubectl("run", "es-node-0", "--image=none", "--labels=shardwright.dev/cluster=es");
@@ -129,6 +133,7 @@ class StatusCommandTest {
                 .doesNotContain("deleted");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aBackupAfterAMassDeletionIsNamed() {
         cluster("recoveryPoint: {repository: backups, outcome: Restores, snapshot: b, fuller: a}");
@@ -137,6 +142,7 @@ class StatusCommandTest {
                 .contains("Data shrank     the earlier snapshot a has many more documents");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aMissingBackupAndAFailedDrillAreNotLeftOut() {
         cluster(HEALTHY);
@@ -150,6 +156,7 @@ class StatusCommandTest {
                 .contains("skipped 2 days ago (essched/of-es); one passed 9 days ago");
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource({"StartsEmpty, is not recovered by itself", "Stops, needs your choice", "Unknown, has an unknown cost"})
     void aSnapshotThatNoRecoveryWouldTakeDoesNotPassForProtection(String outcome, String words) {
@@ -191,6 +198,7 @@ class StatusCommandTest {
         assertUnknown("the operator has not read the last change", "Last state      Healthy");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aClusterWithoutAStatusIsUnknown() {
         user.create("apiVersion: shardwright.dev/v1alpha1\nkind: ElasticCluster\nmetadata: {name: es}\nspec: "
@@ -211,6 +219,7 @@ class StatusCommandTest {
         assertThat(user.run("status").output()).contains("The operator has not run for 5 hours");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aUserWhoCannotSeeTheOperatorIsToldSo() {
         cluster("verdict: {state: Healthy, cause: fine}");
@@ -219,6 +228,7 @@ class StatusCommandTest {
         assertThat(user.run("status", "es").output()).containsPattern("Operator +not checked");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void theVerdictOfARunningOperatorCounts() {
         cluster(HEALTHY);
@@ -234,6 +244,7 @@ class StatusCommandTest {
         assertUnknown("the status has no verdict", "Next: kubectl shardwright version");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aCopyWithAReadOnlyRepositorySaysThatNoneOfItsWritesIsSaved() {
         cluster("""
@@ -250,6 +261,7 @@ class StatusCommandTest {
                 .doesNotContain("the writes of the last");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aProblemWithoutAReasonOrAMessageShowsNoPlaceholder() {
         cluster("verdict: {state: Degraded, cause: a drill, problems: [{resource: essched/often}]}");
@@ -259,6 +271,7 @@ class StatusCommandTest {
                 .doesNotContain("null", "no value");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void jsonHasTheVerdictAsItIsWrittenAndACommandForTheSameUser() throws IOException {
         cluster(
@@ -278,6 +291,7 @@ class StatusCommandTest {
         assertThat(status.exitCode()).isEqualTo(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void watchPrintsEachChangeOnceAndEndsWithTheCluster() {
         cluster(HEALTHY);
@@ -297,6 +311,7 @@ class StatusCommandTest {
         assertThat(watch.exitCode()).isOne();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void withoutANameItListsWhatRunsOrHasFailed() {
         String restore = "{repositoryRef: {name: b}, snapshot: s}";
@@ -319,6 +334,7 @@ class StatusCommandTest {
         assertThat(user.run("status", "esrestore/stuck").output()).contains("IndexConflict: orders exists");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void aSnapshotIsFoundByItsNameInTheRepository() {
         user.withStatus("Snapshot", "now", "{repositoryRef: {name: b}}", "snapshot: now-d0d8d4f5");

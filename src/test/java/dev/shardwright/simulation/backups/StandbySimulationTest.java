@@ -78,7 +78,7 @@ class StandbySimulationTest {
     void promotedClusterEqualsARecoveryWhereverTheOperatorIsKilled() {
         int moments = followAndPromote(new TwoSites(FOLLOW, 0)).moments.size();
 
-        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(13)) {
+        for (int killAt = 1; killAt <= moments; killAt += SuiteShare.step(37)) {
             followAndPromote(new TwoSites(FOLLOW, killAt));
         }
     }

@@ -17,6 +17,7 @@ import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.SimulatedOperator.RequestOutcome;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -400,7 +401,7 @@ class RestoredLifecyclesTest {
         "downsample, ERROR, Keep"
     })
     void anInterruptedActionBeginsAgainWithTheSameAgeAfterAnyFault(String action, String step, String policies) {
-        for (int request = 0; request < 60; request++) {
+        for (int request = 0; request < 60; request += SuiteShare.step(7)) {
             RestoreWorld world = new RestoreWorld(new CheckedCluster(), "lifecyclePolicies: " + policies);
             managed(world, "app-000001", action, step)
                     .settings
@@ -440,7 +441,7 @@ class RestoredLifecyclesTest {
     @ParameterizedTest
     @EnumSource(value = RequestOutcome.class, mode = EnumSource.Mode.EXCLUDE, names = "Answered")
     void noFaultLeavesAStreamUnmanagedOrARestoredIndexToItsRetention(RequestOutcome outcome) {
-        for (int request = 0; request < 70; request++) {
+        for (int request = 0; request < 70; request += SuiteShare.step(7)) {
             RestoreWorld world = streamWithRetention(true);
             disturb(world, request, outcome);
 
