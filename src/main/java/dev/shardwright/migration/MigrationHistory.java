@@ -13,7 +13,6 @@ import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.migration.access.MigrationClusters;
 import dev.shardwright.migration.access.MigrationReferences;
-import dev.shardwright.migration.legacy.LegacyPolicies;
 import dev.shardwright.migration.plan.MarkedIndicesRule;
 import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
@@ -113,14 +112,13 @@ record MigrationHistory(
     /** The workflow for a Migration that has finished. It writes the marks of one that has succeeded. */
     Workflow<MigrationStatus> finished(Optional<Runnable> successMark) {
         Migration migration = run.resource();
-        Workflow<MigrationStatus> finished = new FinishedWorkflow<>(
+        return new FinishedWorkflow<>(
                 run,
                 conditions -> migration.getStatus().toBuilder()
                         .observedGeneration(migration.getMetadata().getGeneration())
                         .conditions(conditions)
                         .build(),
                 successMark.filter(mark -> Conditions.isTrue(migration, MigrationStatusFactory.SUCCEEDED)));
-        return new LegacyPolicies(run, clusters.target(), finished);
     }
 
     void markSuccess() {

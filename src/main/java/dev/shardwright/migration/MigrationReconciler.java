@@ -15,7 +15,6 @@ import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.migration.access.MigrationReferences;
 import dev.shardwright.migration.documents.OperatorPod;
-import dev.shardwright.migration.legacy.LegacyPolicies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -81,7 +80,6 @@ public final class MigrationReconciler extends WorkflowReconciler<Migration, Mig
         }
         boolean isDone = isOver
                 && FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration())
-                && !LegacyPolicies.areDue(resource)
                 && !DocumentCleanup.isDue(resource);
         return reconcile(resource, context, isDone, this::workflow);
     }

@@ -1,7 +1,6 @@
 package dev.shardwright.migration;
 
 import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
@@ -120,7 +119,7 @@ final class ServiceCutover implements CutoverSteps {
         if (!traffic.pointsTo(context.spec().target(), service)) {
             requireTimeLeft(); // the operator may have been down since the last check
             if (!context.target().isReady()) {
-                prepareLate();
+                throw new FailedException(MigrationReason.TargetNotPrepared, TargetPreparation.BEGUN_EARLIER);
             }
             mark(MigrationMark.State.Switching, context.clusters().source());
             context.method().beforeSwitch();
@@ -147,19 +146,6 @@ final class ServiceCutover implements CutoverSteps {
                 hasMore
                         ? context.report().at(Phase.StartingPolicies)
                         : context.report().switched(Message.NONE));
-    }
-
-    /** Prepares the target if an earlier release has reached the switch without a check of it. */
-    @Legacy(upTo = "5b8961f7")
-    private void prepareLate() {
-        SourceIndices source = context.source();
-        context.write(context.status().toBuilder()
-                .pendingPolicies(context.policies().pending(source))
-                .build());
-        Optional<Message> obstacle = context.target().prepare(source);
-        if (obstacle.isPresent()) {
-            throw new FailedException(MigrationReason.TargetNotPrepared, obstacle.get());
-        }
     }
 
     /**

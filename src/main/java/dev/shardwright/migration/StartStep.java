@@ -4,9 +4,6 @@ import dev.shardwright.api.snapshot.MigrationReason;
 import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.migration.legacy.LegacyPolicies;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** The first step of a Migration, for both methods of copying. */
@@ -27,9 +24,7 @@ final class StartStep {
             return;
         }
         MigrationStatus started = new MigrationPreflight(context).require();
-        Map<String, String> annotations = new HashMap<>(Origin.annotation(context.migration()));
-        annotations.put(LegacyPolicies.CHECKED, "true");
-        context.run().annotate(annotations);
+        context.run().annotate(Origin.annotation(context.migration()));
         context.next(started);
     }
 }

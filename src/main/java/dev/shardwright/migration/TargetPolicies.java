@@ -3,7 +3,6 @@ package dev.shardwright.migration;
 import static dev.shardwright.migration.plan.DefinitionContent.POLICY;
 
 import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.MigrationStatus.PendingPolicy;
 import dev.shardwright.api.snapshot.Restore;
@@ -27,7 +26,6 @@ import dev.shardwright.migration.documents.plan.WantedCopy;
 import dev.shardwright.migration.plan.IgnoredSettings;
 import dev.shardwright.migration.plan.MarkedIndicesRule;
 import dev.shardwright.migration.plan.MarkedIndicesRule.Accepted;
-import dev.shardwright.migration.plan.MigrationMark;
 import dev.shardwright.migration.plan.MigrationStatusFactory;
 import dev.shardwright.migration.plan.TargetRequest;
 import dev.shardwright.migration.plan.check.ClusterNames;
@@ -250,26 +248,6 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                     "the source must confirm the lifecycle policies " + list(marked) + ": " + e.getMessage() + ". "
                             + WAY_OUT);
         }
-    }
-
-    /**
-     * Earlier releases have restored the copies of a cutover with their policies. These are removed before a
-     * policy is created, unless the status is older than a switch.
-     */
-    @Legacy(upTo = "5b8961f7")
-    void stopEarlier() {
-        if (migration.getSpec().cutover() == null
-                || !new CopyRound(migration, references).hasKeptPolicies()
-                || new MigrationMarks(clusters.target())
-                        .read(migration)
-                        .filter(mark -> mark.state() == MigrationMark.State.Succeeded)
-                        .isPresent()) {
-            return;
-        }
-        IndexRenaming renamed = renamed();
-        Map<String, Optional<String>> wanted = new TreeMap<>();
-        copied().keySet().forEach(index -> wanted.put(renamed.of(index), Optional.empty()));
-        set(wanted, "The copies must have no policy until the switch");
     }
 
     /** Adds or removes policies, and never replaces one. If the target refuses it for one index, the others still change. */

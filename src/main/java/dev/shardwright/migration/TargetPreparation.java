@@ -1,5 +1,6 @@
 package dev.shardwright.migration;
 
+import dev.shardwright.migration.snapshots.CopyRound;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
@@ -38,6 +39,11 @@ import java.util.stream.Stream;
  */
 record TargetPreparation(
         WorkflowRun<Migration, MigrationStatus> run, MigrationReferences references, MigrationClusters clusters) {
+    @Legacy(upTo = "5b8961f7")
+    static final Message BEGUN_EARLIER = Message.of(
+            "an earlier release has begun this Migration without preparing the target, so it cannot switch",
+            "Delete it and its copies on the target, and create it again. The source has all documents");
+
     private static final int MOST_IN_MESSAGE = 5;
 
     /**
@@ -63,8 +69,7 @@ record TargetPreparation(
                 .or(() -> IgnoredSettings.problem(spec));
     }
 
-    /** Whether the last check has found everything. Earlier releases have made none. */
-    @Legacy(upTo = "5b8961f7", partly = true)
+    /** Whether the last check has found everything. */
     boolean isReady() {
         return recorded().ready();
     }
@@ -93,8 +98,8 @@ record TargetPreparation(
         if (problem.isPresent()) {
             throw new WaitingException(MigrationReason.InvalidSpec, problem.get());
         }
-        if (!isReady()) {
-            new TargetPolicies(migration, references, clusters).stopEarlier();
+        if (!isReady() && hasCopiesWithPolicies(migration)) {
+            return Optional.of(BEGUN_EARLIER);
         }
         TargetNeeds needs = new TargetNeeds(migration, clusters, source);
         DefinitionPlan plan = needs.definitions();
@@ -111,6 +116,12 @@ record TargetPreparation(
             missing.keySet().removeIf(definition -> definition.kind() == Definition.Kind.LifecyclePolicy);
         }
         return create(missing, missing.size() == plan.missing().size());
+    }
+
+    /** Earlier releases restored the copies of a cutover with their policies. A policy that is created now could delete them. */
+    @Legacy(upTo = "5b8961f7")
+    private boolean hasCopiesWithPolicies(Migration migration) {
+        return migration.getSpec().cutover() != null && new CopyRound(migration, references).hasKeptPolicies();
     }
 
     private Optional<Message> create(Map<Definition, JsonNode> missing, boolean isAll) {

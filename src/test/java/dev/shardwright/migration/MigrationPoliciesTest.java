@@ -127,34 +127,19 @@ class MigrationPoliciesTest {
 
     /** It has restored the indices with their policies, and has copied no definition. */
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.MATCH_ANY,
-            names = {"Registering", "Waiting", "Blocking", "Switching", ".*Snapshotting", ".*Restoring"})
-    void continuesWhatAnEarlierVersionHasStarted(Phase phase) {
+    @EnumSource(names = {"Waiting", "Blocking", "Switching"})
+    void whatAnEarlierReleaseHasCopiedIsKeptAndNotSwitchedTo(Phase phase) {
         migration.children.keepsPolicies = true;
         migration.clientFor(phase).asEarlierVersion();
-        assertThat(managed(migration.clientFor(Phase.StartingPolicies))).isEmpty();
-        assertSwitchesWithPolicies();
-    }
+        var copies = List.copyOf(migration.target.indices.keySet());
 
-    @Test
-    void policiesThatAnEarlierVersionHasStartedStopWhileTheUserDecides() {
-        migration.move(Move.Wait).children.keepsPolicies = true;
-        migration.clientFor(Phase.Waiting).asEarlierVersion();
-        Application.install(migration.targetDefinitions);
-        assertThat(managed(migration)).isNotEmpty();
-        assertThat(migration.run(LONG).result()).isEqualTo("Unknown Waiting");
-        assertThat(managed(migration)).isEmpty();
-        migration.move(Move.Proceed);
-        assertSwitchesWithPolicies();
-    }
-
-    @Test
-    void anEarlierVersionDoesNotSwitchToATargetThatDiffers() {
-        migration.clientFor(Phase.Switching).asEarlierVersion();
-        migration.targetDefinitions.put("Pipeline/enrich", "{}");
-        assertThat(migration.run(LONG).result()).isEqualTo("False TargetNotPrepared");
-        Application.in(migration).assertWorks("logs");
+        assertThat(migration.run(LONG).result()).endsWith("TargetNotPrepared");
+        assertThat(migration.status().conditions())
+                .anyMatch(condition -> condition.getType().equals("Stalled")
+                        && condition.getStatus().equals("True")
+                        && condition.getMessage().contains("an earlier release has begun"));
+        assertThat(migration.target.indices).containsOnlyKeys(copies);
+        assertThat(migration.targetDefinitions.stored).isEmpty();
         assertThat(migration.blocked()).isEmpty();
     }
 

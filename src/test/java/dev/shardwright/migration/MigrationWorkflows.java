@@ -7,7 +7,6 @@ import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.migration.access.MigrationReferences;
 import dev.shardwright.migration.documents.OperatorPod;
-import dev.shardwright.migration.legacy.LegacyPolicies;
 import dev.shardwright.server.KindWorkflows;
 import java.util.Optional;
 
@@ -33,7 +32,6 @@ public final class MigrationWorkflows {
         }
         references.releaseSecrets(resource);
         return FinishedWorkflow.isDone(resource, resource.getStatus().observedGeneration())
-                && !LegacyPolicies.areDue(resource)
                 && !DocumentCleanup.isDue(resource);
     }
 }

@@ -271,8 +271,8 @@ public enum RestoreReason implements BackupReason {
             row(
                     Restore,
                     "Unknown",
-                    "`status.record` was changed or removed",
-                    "revert the settings of the restored indices yourself, for example their number of replicas")),
+                    "`status.record` was changed or removed, or is from a release that is too old",
+                    "do what the message says. Revert the settings of the restored indices yourself, for example their number of replicas")),
     IndexReopened(
             Later,
             row(

@@ -54,9 +54,6 @@ public record SnapshotScheduleStatus(
         @JsonPropertyDescription("Scheduled time of the last drill that has started or was skipped (RFC 3339).")
         String lastDrillScheduled,
 
-        @JsonPropertyDescription("The newest drill whose restored indices are deleted.")
-        String clearedDrill,
-
         @JsonPropertyDescription("UUID of the lost cluster whose snapshots of this schedule have become its runs.")
         String inheritedFrom,
 
@@ -84,11 +81,6 @@ public record SnapshotScheduleStatus(
     public SnapshotScheduleStatus {
         conditions = AdvisedCondition.all(conditions, remedies);
         remedies = AdvisedCondition.remedies(conditions);
-    }
-
-    /** A copy of this status that records that the indices of a drill were deleted. */
-    public SnapshotScheduleStatus withClearedDrill(String restore) {
-        return SnapshotScheduleStatusBuilder.builder(this).clearedDrill(restore).build();
     }
 
     /** The cron expression and the time zone that the schedule follows. */

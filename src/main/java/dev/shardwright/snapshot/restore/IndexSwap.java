@@ -203,7 +203,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     /** Adds a sentence to the result. */
     private void warn(Message warning) {
-        RestoreRecord stored = at.references().record(at.restore()).orElse(record);
+        RestoreRecord stored = RestoreRecord.of(at.restore().getStatus()).orElse(record);
         if (!stored.coverage().warnings().contains(warning.text())) {
             at.save(stored.withWarning(warning));
         }

@@ -121,9 +121,6 @@ record LeftOutData(RestoreRun at) {
                 }
             }
         }
-        if (at.spec().includeGlobalState() && changes.stillToRestore(at.spec()).contains(Features.ENRICH)) {
-            changes = changes.with(LeftOut.ofFeature(Features.ENRICH, RecoveredFeatures.BUILT_TOO_EARLY));
-        }
         Optional<Map<String, JsonNode>> all = at.cluster().attempt(DataApi::pipelines);
         return next.with(withPipelines(withMissingAliases(changes, all), all));
     }

@@ -1,5 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
+import dev.shardwright.api.snapshot.RestoreReason;
+import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.snapshot.Restore;
@@ -21,12 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One attempt of spec.restoreFrom. Its indices and the {@link RecoveryPause} stay after a failure, for the next attempt. One that
- * an earlier release has begun has no {@link RecoveryChanges}, and ends as a plain restore.
+ * One attempt of spec.restoreFrom. Its indices and the {@link RecoveryPause} stay after a failure, for the next attempt.
  *
  * @param isIsolated whether it is the cluster of a drill
  */
-@Legacy(upTo = "fd610463", partly = true)
 record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     /** The block for a full disk, which is not restored: Elasticsearch sets and lifts it by the disks that it has. */
     static final Set<String> OF_FULL_DISK = Set.of("index.blocks.read_only_allow_delete");
@@ -41,11 +41,24 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
      * cluster shows that the recovery has succeeded, and the status is only outdated.
      */
     @Override
-    public void resume(RestoreRun at) {
+    public void resume(RestoreRun at, RestoreRecord record) {
+        requireFeaturesRestored(at, record);
         if (!RestoreMark.showsSuccess(at.restore(), new Marks(at.cluster()).all())
                 && at.references().isAwaited(at.restore())
                 && StandbyCopy.of(at).map(StandbyCopy::hasOnlyOwnData).orElse(true)) {
             RecoveryPause.begin(at.cluster(), at.isCopy());
+        }
+    }
+
+    /** Earlier releases restored the features with the indices. Such an attempt would now end without them. */
+    @Legacy(upTo = "629cba45")
+    private static void requireFeaturesRestored(RestoreRun at, RestoreRecord record) {
+        if (record.recovery().filter(changes -> changes.coversFeatures(at.spec())).isEmpty()) {
+            throw new WaitingException(
+                    RestoreReason.RecordMissing,
+                    Message.of(
+                            "an earlier release has begun this attempt, and this one cannot continue it",
+                            "Delete this Restore. The cluster then restores its data again"));
         }
     }
 
@@ -56,29 +69,26 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
 
     @Override
     public NewRestore request(Restore restore, RestoreRecord record) {
-        NewRestore all =
-                NewRestore.of(restore.getSpec(), record.namesWithMembers()).without(OF_FULL_DISK);
-        return record.recovery()
-                .map(changes -> all.withState(false, changes.stillToRestore(restore.getSpec())))
-                .orElse(all);
+        return NewRestore.of(restore.getSpec(), record.namesWithMembers())
+                .without(OF_FULL_DISK)
+                .withState(false, List.of());
     }
 
     @Override
     public RestoreRecord adjust(RestoreRun at, RestoreRecord record) {
-        return record.recovery().isEmpty() ? record : new IndexSettingOverrides(at).adjust(record);
+        return new IndexSettingOverrides(at).adjust(record);
     }
 
     @Override
     public boolean mayHelp(RestoreProgress progress, RestoreRecord record) {
-        return record.recovery().isPresent()
-                && !(progress.refused().isEmpty()
+        return !(progress.refused().isEmpty()
                         && LeftOutData.failed(record, progress).isDone());
     }
 
     @Override
     public RestoreRecord copied(RestoreRun at, RestoreRecord record, RestoreProgress progress) {
         StandbyCopy.of(at).ifPresent(copy -> copy.removeOthersThan(record));
-        return record.recovery().isEmpty() || isIsolated ? record : new LeftOutData(at).afterCopy(record, progress);
+        return isIsolated ? record : new LeftOutData(at).afterCopy(record, progress);
     }
 
     /**

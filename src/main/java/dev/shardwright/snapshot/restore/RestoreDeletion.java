@@ -47,7 +47,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
         if (!restore.runs()) {
             return;
         }
-        Optional<RestoreRecord> record = references.record(restore);
+        Optional<RestoreRecord> record = RestoreRecord.of(restore.getStatus());
         if (record.isEmpty()) {
             leftBehind.accept(
                     restore,

@@ -38,7 +38,7 @@ sealed interface RestorePolicy permits KeepPolicy, ReplacePolicy, TestCopyPolicy
     RestoreRun.Checked prepare(RestoreRun at);
 
     /** Runs when the workflow continues after a wait or a restart, until the documents are counted. */
-    default void resume(RestoreRun at) {}
+    default void resume(RestoreRun at, RestoreRecord record) {}
 
     /** Fails if the cluster shows that the recorded steps could change data of clients. A status can be outdated. */
     default void requireOwnData(RestoreRun at) {}

@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.ConnectionReason;
-import dev.shardwright.api.Legacy;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.api.lifecycle.IndexLifecycleSpec;
 import dev.shardwright.api.snapshot.Restore;
@@ -13,18 +12,15 @@ import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.kubernetes.Labels;
-import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.restore.plan.RestoreUse;
-import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -135,20 +131,6 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
                 .or(() -> needsCounts ? takerOf(restore, name) : Optional.empty())
                 .flatMap(snapshot -> CountsFile.findFinal(kubernetes, snapshot))
                 .filter(counts -> counts.snapshot().equals(name));
-    }
-
-    /** The record of what the restore does; empty if it cannot be read. */
-    Optional<RestoreRecord> record(Restore restore) {
-        return restore.getStatus().record() == null ? earlierRecord(restore) : RestoreRecord.of(restore.getStatus());
-    }
-
-    /** The record of a restore that an earlier release has started. */
-    @Legacy(upTo = "e168811")
-    private Optional<RestoreRecord> earlierRecord(Restore restore) {
-        return kubernetes
-                .live(ConfigMap.class, namespace(restore), restore.getMetadata().getName() + "-restore")
-                .filter(map -> Ownership.by(restore, map))
-                .flatMap(RestoreRecord::of);
     }
 
     private static String namespace(Restore restore) {

@@ -68,7 +68,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         if (status().startedAt() == null && status().finishedAt() == null) {
             new RestorePreparation(run, references, clusters).check();
         } else if (status().finishedAt() == null && isBefore(Step.PuttingBack)) {
-            RestorePolicy.of(run.resource()).resume(at(record()));
+            RestorePolicy.of(run.resource()).resume(at(record()), record());
         }
         if (status().finishedAt() == null) {
             restore(record());
@@ -298,8 +298,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
     }
 
     private RestoreRecord record() {
-        return references
-                .record(run.resource())
+        return RestoreRecord.of(status())
                 .orElseThrow(() -> new WaitingException(
                         RestoreReason.RecordMissing,
                         "status.record cannot be read, so the operator cannot set the index settings back. On the"

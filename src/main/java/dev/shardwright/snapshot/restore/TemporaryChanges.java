@@ -60,7 +60,7 @@ public record TemporaryChanges(TargetCluster cluster) {
     }
 
     /**
-     * Sets the transient settings that are missing, and stops ILM if the tuning asks for that. A refused setting is
+     * Sets the transient settings that are missing. A refused setting is
      * skipped: this server does not offer it, and the restore works without it.
      */
     void tune(ClusterTuning tuning) {
@@ -71,9 +71,6 @@ public record TemporaryChanges(TargetCluster cluster) {
                 && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Refused<Done>
                 && missing.size() > 1) {
             missing.forEach((key, value) -> cluster.ask(api -> api.putTransientSettings(Map.of(key, value))));
-        }
-        if (tuning.pausesPolicies()) {
-            cluster.require(api -> api.runLifecyclePolicies(false));
         }
     }
 
@@ -149,7 +146,7 @@ public record TemporaryChanges(TargetCluster cluster) {
     }
 
     /**
-     * Removes the transient settings of the restore, and starts ILM again if it was paused. A value that a user has set
+     * Removes the transient settings of the restore. A value that a user has set
      * meanwhile stays.
      */
     void endTuning(ClusterTuning tuning) {
@@ -162,9 +159,6 @@ public record TemporaryChanges(TargetCluster cluster) {
         });
         if (!own.isEmpty()) {
             cluster.require(api -> api.putTransientSettings(own));
-        }
-        if (tuning.pausesPolicies()) {
-            cluster.require(api -> api.runLifecyclePolicies(true));
         }
     }
 

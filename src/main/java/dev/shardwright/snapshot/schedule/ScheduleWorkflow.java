@@ -1,7 +1,6 @@
 package dev.shardwright.snapshot.schedule;
 
 import dev.shardwright.api.snapshot.EarlierSnapshots;
-import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.ScheduleReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -20,8 +19,6 @@ import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.snapshot.catalog.CatalogEntry;
 import dev.shardwright.snapshot.repository.plan.Registration;
-import dev.shardwright.snapshot.schedule.legacy.DrillIndices;
-import dev.shardwright.snapshot.schedule.plan.DrillRun;
 import dev.shardwright.snapshot.schedule.plan.FullerRuns;
 import dev.shardwright.snapshot.schedule.plan.InheritanceRule;
 import dev.shardwright.snapshot.schedule.plan.Run;
@@ -124,7 +121,6 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
                 case ScheduleChange.Exclude(var snapshot) -> objects.exclude(snapshot);
                 case ScheduleChange.Inherit(var repository, var earlier) -> inherit(repository, earlier);
                 case ScheduleChange.DeleteSnapshot deletion -> deleteSnapshot(deletion);
-                case ScheduleChange.DeleteIndices(var drill, var repository) -> deleteIndices(drill, repository);
             }
         } catch (KubernetesClientException e) {
             if (!Rejection.is(e)) {
@@ -132,9 +128,7 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
             }
             failures.put(change.name(), new Failure(change.name(), true, Rejection.message(e), retry));
         } catch (WaitingException e) {
-            String what = change instanceof ScheduleChange.DeleteIndices
-                    ? "indices of the drill " + change.object().getMetadata().getName() + " are not deleted yet: "
-                    : "retention waits for " + change.object().getMetadata().getName() + ": ";
+            String what = "retention waits for " + change.object().getMetadata().getName() + ": ";
             failures.put(change.name(), new Failure(change.name(), false, what + e.getMessage(), retry));
         }
     }
@@ -188,17 +182,6 @@ final class ScheduleWorkflow implements Workflow<SnapshotScheduleStatus> {
         run.write(SnapshotScheduleStatusBuilder.builder(schedule.getStatus())
                 .inheritedFrom(earlier.writer())
                 .build());
-    }
-
-    private void deleteIndices(DrillRun drill, Optional<SnapshotRepository> repository) {
-        RestoreStatus status = drill.restore().getStatus();
-        new DrillIndices(
-                        cluster(repository),
-                        status.repository(),
-                        status.snapshot(),
-                        drill.prefix().orElseThrow())
-                .delete();
-        run.write(run.resource().getStatus().withClearedDrill(drill.name()));
     }
 
     private TargetCluster cluster(Optional<SnapshotRepository> repository) {

@@ -120,7 +120,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("a Restore started by an earlier operator version completes, and its settings are reverted")
+    @DisplayName("a Restore whose record an earlier release has put into a ConfigMap keeps its indices, and says what to do")
     void startedByAnEarlierVersion() {
         startUnfinishedRestore();
         stop();
@@ -139,8 +139,8 @@ class RestoreSafetyApiServerTest extends BackupTest {
         search.restoresFinish.set(true);
         startOperator();
 
-        becomes(Restore.class, "back", "Succeeded", "True Verified");
-        assertThat(search.restored().values()).isNotEmpty().allMatch(Map::isEmpty);
+        becomes(Restore.class, "back", "Succeeded", "Unknown RecordMissing", "Then delete this Restore");
+        assertThat(search.restored()).isNotEmpty();
     }
 
     @Test

@@ -271,7 +271,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(get(Restore.class, name).getSpec().rename().replacement())
                 .isEqualTo(TestCopies.ofDrill("drill-") + "$1.copy");
 
-        patiently().until(() -> name.equals(status().clearedDrill()));
+        patiently().until(() -> status().lastProof() != null);
         assertThat(search.restored()).containsOnlyKeys("drill-orders");
         assertThat(search.changes())
                 .filteredOn(c -> c.startsWith("DELETE"))

@@ -95,10 +95,7 @@ class ScheduleTest {
 
     /** Checks the result of the last drill, and that its scratch indices are deleted. */
     private void drillIsReportedAndCleanedUp(Instant began) {
-        until(
-                "the cleanup of a drill",
-                () -> status().lastProof() != null
-                        && status().lastProof().name().equals(status().clearedDrill()));
+        until("the end of a drill", () -> status().lastProof() != null);
         ScheduledRun proof = status().lastProof();
         assertThat(proof.message())
                 .matches("often-[0-9]{8}-[0-9]{6}: " + DOCUMENTS

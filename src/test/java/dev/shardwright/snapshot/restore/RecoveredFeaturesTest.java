@@ -216,11 +216,12 @@ class RecoveredFeaturesTest {
         return NewRestore.of(world.resource.getSpec(), List.of()).withState(true, List.of());
     }
 
-    @Test
-    void attemptOfAnEarlierReleaseGoesOnAndNamesItsPipelines() {
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "{}", "{\"features\": {\"security\": [\".security-7\"]}}"})
+    void attemptOfAnEarlierReleaseChangesNothingAndSaysWhatToDo(String changes) {
         world.cluster.startRestore("r", "s", globalStateAlone());
         Coverage earlier = Serialization.unmarshal(
-                "{\"system\": [\".security-7\", \"" + ENRICH + "\"], \"recovery\": {}}", Coverage.class);
+                "{\"system\": [\".security-7\", \"" + ENRICH + "\"], \"recovery\": " + changes + "}", Coverage.class);
         world.at(
                 RestoreStatus.Step.Preparing,
                 RestoreRecord.withoutIndices(new RestoreRecord.SnapshotLocation(
@@ -228,9 +229,13 @@ class RecoveredFeaturesTest {
                         .withIndices(List.of("orders"), Map.of("orders", "orders"), Map.of())
                         .with(earlier));
 
-        ends(true);
-        assertThat(world.cluster.indices).containsKeys("orders", ".security-7", ENRICH);
-        assertThat(world.status().leftOut().getFirst().pipelines()).containsExactly("add-user", "outer");
+        var before = List.copyOf(world.cluster.indices.keySet());
+
+        world.stopAfter(60);
+
+        assertThat(world.succeeded().getReason()).isEqualTo("RecordMissing");
+        assertThat(world.succeeded().getMessage()).contains("an earlier release", "Delete this Restore");
+        assertThat(world.cluster.indices.keySet()).containsExactlyInAnyOrderElementsOf(before);
     }
 
     @ParameterizedTest

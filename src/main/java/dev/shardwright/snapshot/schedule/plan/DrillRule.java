@@ -1,10 +1,6 @@
 package dev.shardwright.snapshot.schedule.plan;
 
-import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.snapshot.Cron;
-import dev.shardwright.snapshot.repository.plan.Registration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,9 +35,7 @@ public record DrillRule(RecordedTimes times, Optional<ScheduleChange> change) {
                         .map(drill -> handled.skipped(drill.name(), drill.due(), drill.message())))
                 .orElse(handled);
         TemporaryCluster cluster = TemporaryCluster.of(view);
-        Optional<ScheduleChange> cleanup = cleanup(view);
         boolean isOpen = cluster.isOpen()
-                || cleanup.isPresent()
                 || view.drills().stream().anyMatch(DrillRun::isInProgress);
         Optional<Instant> retry =
                 isOpen ? Optional.empty() : cron.flatMap(c -> DrillRetryRule.next(view, times, c, now));
@@ -56,7 +50,6 @@ public record DrillRule(RecordedTimes times, Optional<ScheduleChange> change) {
                                 l -> new ScheduleChange.Delete(l.drill().restore(), l.why()))
                         .or(() -> RecoveryDrillRule.of(view).flatMap(recovery -> recovery.report(now)))
                         .or(cluster::change)
-                        .or(() -> isRestoring(view) ? Optional.empty() : cleanup)
                         .or(next::change)
                         .or(() -> deleteLeftOver(view))
                         .or(() -> isOpen ? Optional.empty() : deleteOldDrill(view)));
@@ -85,38 +78,6 @@ public record DrillRule(RecordedTimes times, Optional<ScheduleChange> change) {
         return view.schedule().getSpec().drill().throwAwayCluster() == null
                 ? Optional.empty()
                 : TemporaryCluster.obstacle(view);
-    }
-
-    /** Deletes the indices of the last drill, if the status does not record yet that they are deleted. */
-    private static Optional<ScheduleChange> cleanup(ScheduleView view) {
-        Optional<Instant> cleared = Optional.ofNullable(view.schedule().getStatus())
-                .map(SnapshotScheduleStatus::clearedDrill)
-                .flatMap(name -> RunName.due(view.name(), name));
-        return view.drills().stream()
-                .filter(DrillRun::hasLeftIndices)
-                .findFirst()
-                .filter(drill -> cleared.filter(c -> !c.isBefore(drill.due())).isEmpty())
-                .map(drill -> new ScheduleChange.DeleteIndices(drill, repository(view, drill)));
-    }
-
-    /**
-     * Whether a drill is in progress. The cleanup then waits, because the indices of two drills cannot be distinguished
-     * if both restore the same snapshot.
-     */
-    private static boolean isRestoring(ScheduleView view) {
-        return view.drills().stream().anyMatch(drill -> drill.endedAt().isEmpty());
-    }
-
-    /**
-     * The repository of the drill, which shows the cluster. The result is empty if no repository with this name exists
-     * in that cluster any more. The answer of another cluster would be wrong.
-     */
-    private static Optional<SnapshotRepository> repository(ScheduleView view, DrillRun drill) {
-        RestoreStatus status = drill.restore().getStatus();
-        return view.all().repositories().stream()
-                .filter(r -> Registration.name(r).equals(status.repository()))
-                .filter(r -> r.getSpec().clusterName().equals(status.cluster()))
-                .findFirst();
     }
 
     /**

@@ -138,11 +138,6 @@ public record DrillRun(Restore restore, Instant due) {
         return endedAt().isEmpty() && !restore.isMarkedForDeletion();
     }
 
-    /** Whether there may be indices that must be deleted. */
-    boolean hasLeftIndices() {
-        return endedAt().isPresent() && hasStarted() && prefix().isPresent() && !restore.isMarkedForDeletion();
-    }
-
     /** Whether all documents were counted and their number is as expected. */
     static boolean isVerified(Restore restore) {
         return restore.hasFinished()

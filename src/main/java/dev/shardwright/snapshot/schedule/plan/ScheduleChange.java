@@ -59,16 +59,4 @@ public sealed interface ScheduleChange {
             return run.snapshot();
         }
     }
-
-    /**
-     * Deletes the indices that a drill has restored.
-     *
-     * @param repository the repository of the drill, which shows the cluster. Empty if it does not exist any more
-     */
-    record DeleteIndices(DrillRun drill, Optional<SnapshotRepository> repository) implements ScheduleChange {
-        @Override
-        public HasMetadata object() {
-            return drill.restore();
-        }
-    }
 }

@@ -80,7 +80,6 @@ public record ScheduleStatusFactory(
                         .orElse(null),
                 drills.skipped().orElse(null),
                 text(drills.last()),
-                before.map(SnapshotScheduleStatus::clearedDrill).orElse(null),
                 before.map(SnapshotScheduleStatus::inheritedFrom).orElse(null),
                 text(nextRun),
                 text(nextDrill),

@@ -20,7 +20,6 @@ import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.schedule.Scene;
 import dev.shardwright.snapshot.schedule.plan.ScheduleChange.Create;
 import dev.shardwright.snapshot.schedule.plan.ScheduleChange.Delete;
-import dev.shardwright.snapshot.schedule.plan.ScheduleChange.DeleteIndices;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
@@ -178,81 +177,13 @@ class DrillRuleTest {
         assertThat(scene.written().lastFailedDrill().name()).isEqualTo("nightly-drill-20261123-050000");
     }
 
-    @Test
-    void indicesOfTheDrillAreDeletedOnce() {
+    /** Its Restore deletes the copies before it ends. */
+    @ParameterizedTest
+    @CsvSource({"False, CountMismatch", "True, Verified"})
+    void scheduleHasNothingToDeleteAfterADrill(String status, String reason) {
         Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), "False", "CountMismatch");
-        assertThat(scene.settled(LATER).change()).get().isInstanceOfSatisfying(DeleteIndices.class, deletion -> {
-            assertThat(deletion.drill().name()).isEqualTo(NAME);
-            assertThat(deletion.drill().prefix()).contains(TestCopies.ofDrill("drill-"));
-            assertThat(deletion.repository()).contains(scene.repositories.getFirst());
-        });
-        scene.schedule.setStatus(scene.written().withClearedDrill(NAME));
+        end(scene.drill(DUE, RUN), status, reason);
         assertThat(scene.settled(LATER).change()).isEmpty();
-    }
-
-    /** The status was lost, for example, and with it the record that the indices of the earlier drill are deleted. */
-    @Test
-    void indicesOfAnEarlierDrillAreNotDeletedWhileAnotherOneRestores() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill("2026-11-21T05:00:00Z", RUN), "True", "Verified");
-        Restore current = end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "Unknown", "Restoring");
-        assertThat(scene.settled(LATER).change()).isEmpty();
-        end(current, "True", "Verified");
-        assertThat(scene.settled(LATER).change()).get().isInstanceOf(DeleteIndices.class);
-    }
-
-    /** A request to another cluster would give a wrong answer. */
-    @Test
-    void repositoryOfAnotherClusterIsNotUsedToDeleteIndices() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), "False", "CountMismatch");
-        scene.repository("clusterRef: {name: other}\nfs: {location: /backups}\n", "True");
-        assertThat(((DeleteIndices) scene.settled(LATER).change().orElseThrow()).repository())
-                .isEmpty();
-    }
-
-    @Test
-    void whileIndicesCannotBeDeletedTheNextDrillIsSkippedAndSnapshotsContinue() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), "True", "Verified");
-        String change = scene.settled(LATER).change().orElseThrow().name();
-        scene.failures.add(new ScheduleView.Failure(
-                change, false, "indices of the drill are not deleted yet", Scene.at("2026-11-23T05:00:30Z")));
-        SchedulePlan plan = scene.settled(LATER);
-        assertThat(plan.change()).isEmpty();
-        assertThat(scene.condition("Ready").getMessage()).endsWith("; indices of the drill are not deleted yet");
-        assertThat(scene.condition("Ready").getStatus()).isEqualTo("True");
-        assertThat(scene.settled("2026-11-23T02:00:00Z").change()).get().isInstanceOf(Create.class);
-        scene.good("2026-11-23T02:00:00Z");
-        plan = scene.settled("2026-11-23T05:00:00Z");
-        assertThat(plan.change()).isEmpty();
-        assertThat(plan.again()).contains(Scene.at("2026-11-23T05:00:30Z"));
-        assertThat(scene.written().lastFailedDrill().message()).contains("not deleted yet");
-        assertThat(scene.settled("2026-11-23T05:00:30Z").change()).isPresent();
-    }
-
-    /** The preflight check found an index with that name. That index belongs to another client. */
-    @Test
-    void drillThatNeverStartedNeedsNoCleanup() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), null, "2026-11-22T05:30:00Z", "False", "IndexExists");
-        assertThat(scene.settled(LATER).change()).isEmpty();
-    }
-
-    @Test
-    void runningDrillIsNotCleanedUp() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), "2026-11-22T05:01:00Z", null, "Unknown", "Restoring");
-        assertThat(scene.settled(LATER).change()).isEmpty();
-    }
-
-    @Test
-    void drillThatWasRemovedFromTheSpecIsStillCleanedUp() {
-        Scene scene = ready(SCRATCH);
-        end(scene.drill(DUE, RUN), "True", "Verified");
-        scene.spec(Scene.NIGHTLY);
-        assertThat(scene.settled(LATER).change()).get().isInstanceOf(DeleteIndices.class);
     }
 
     @Test
@@ -261,11 +192,6 @@ class DrillRuleTest {
         for (int day = 10; day < 15; day++) {
             end(scene.drill("2026-11-%d".formatted(day) + "T05:00:00Z", RUN), "True", "Verified");
         }
-        assertThat(scene.settled("2026-11-22T04:30:00Z").change())
-                .as("first the indices of the last one")
-                .get()
-                .isInstanceOf(DeleteIndices.class);
-        scene.schedule.setStatus(scene.written().withClearedDrill("nightly-drill-20261114-050000"));
         for (int day = 10; day < 12; day++) {
             Delete delete =
                     (Delete) scene.settled("2026-11-22T04:30:00Z").change().orElseThrow();
@@ -412,7 +338,6 @@ class DrillRuleTest {
         scene.good("2026-11-23T02:00:00Z");
         assertThat(scene.settled("2026-11-23T03:30:00Z").change()).isEmpty();
         end(scene.restores.getFirst(), "True", "Verified");
-        scene.schedule.setStatus(scene.written().withClearedDrill(NAME));
         assertThat(scene.settled("2026-11-23T03:30:00Z")
                         .change()
                         .orElseThrow()
@@ -440,17 +365,12 @@ class DrillRuleTest {
     }
 
     @Test
-    void copiesOfADrillFromBeforeAnUpgradeAreDeleted() {
+    void restoreOfADrillFromBeforeAnUpgradeDeletesItsCopies() {
         Scene scene = ready(SCRATCH);
         Restore earlier = end(scene.drill(DUE, RUN), "False", "CountMismatch");
         earlier.setSpec(RestoreSpecBuilder.builder(earlier.getSpec())
                 .rename(new Rename("(.+)", "drill-$1"))
                 .build());
         assertThat(TestCopies.areMadeBy(earlier)).isTrue();
-        assertThat(scene.settled(LATER).change())
-                .get()
-                .isInstanceOfSatisfying(
-                        DeleteIndices.class,
-                        deletion -> assertThat(deletion.drill().prefix()).contains("drill-"));
     }
 }

@@ -16,15 +16,10 @@ import java.util.TreeMap;
  *
  * @param settings those to set. The cluster had none of them
  * @param rate the limit on recoveries during the restore
- * @param pausesPolicies whether ILM is stopped. Only the recoveries of earlier releases have it
+ * @param pausesPolicies has no effect. Stored records have it
  */
 @Legacy(upTo = "fd610463", partly = true)
 public record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPolicies) {
-    /** The recoveries of earlier releases have set this too. */
-    @Legacy(upTo = "fd610463")
-    private static final Map.Entry<String, String> OF_EARLIER_RECOVERIES =
-            Map.entry("data_streams.lifecycle.poll_interval", "3650d");
-
     public static Optional<String> rateIn(RestoreSpec spec) {
         return Optional.ofNullable(spec.maxBytesPerSec())
                 .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()));
@@ -42,9 +37,8 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
         Map<String, String> own = new TreeMap<>(settings);
         own.entrySet()
                 .removeIf(setting -> !isRateOf(spec, setting)
-                        && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey())
-                        && !OF_EARLIER_RECOVERIES.equals(setting));
-        return new ClusterTuning(own, rate, pausesPolicies);
+                        && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey()));
+        return new ClusterTuning(own, rate, false);
     }
 
     private static boolean isRateOf(RestoreSpec spec, Map.Entry<String, String> setting) {
@@ -67,7 +61,7 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
     }
 
     boolean changesNothing() {
-        return settings.isEmpty() && !pausesPolicies;
+        return settings.isEmpty();
     }
 
     /** The limit, if the restore has reached half of it. A slower one is held by something else. */

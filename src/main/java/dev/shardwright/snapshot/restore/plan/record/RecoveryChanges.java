@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param removed the settings without which indices are restored again, by index
  * @param closed the indices to close at the end
  * @param remark what else the user must know; can be null
- * @param features the features that came back with the global state, with their indices. Earlier releases restored them later
+ * @param features the features that came back with the global state, with their indices
  * @param hidden the indices that the attempt can do without, each with the name by which it is requested
  * @param leftOut what it goes on without
  */
@@ -59,11 +59,9 @@ public record RecoveryChanges(
         return toBuilder().leftOut(all).build();
     }
 
-    /** The features that come back with the indices: none, unless an earlier release has begun the attempt. */
-    public List<String> stillToRestore(RestoreSpec spec) {
-        return wanted(spec).stream()
-                .filter(feature -> !features.containsKey(feature) && !feature.equals("synonyms"))
-                .toList();
+    /** Whether each feature of the spec has come back or is left out. */
+    public boolean coversFeatures(RestoreSpec spec) {
+        return features.keySet().containsAll(wanted(spec));
     }
 
     /** The features of a spec that are not left out. */

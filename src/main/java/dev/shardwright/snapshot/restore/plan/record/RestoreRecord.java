@@ -6,7 +6,6 @@ import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
-import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
@@ -15,7 +14,6 @@ import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.snapshot.verification.PackedJson;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -208,12 +206,6 @@ public record RestoreRecord(
                 .known();
     }
 
-    /** Reads the record from the ConfigMap in which an earlier release stored it. */
-    @Legacy(upTo = "e168811")
-    public static Optional<RestoreRecord> of(ConfigMap map) {
-        return new PackedJson("restore.json").read(map, RestoreRecord.class).known();
-    }
-
     /**
      * The names with those of all members of the data streams. An index that ILM has replaced during the snapshot is
      * saved, but its data stream no longer lists it.
@@ -263,7 +255,6 @@ public record RestoreRecord(
         tuning().ifPresent(tuning -> tuning.settings()
                 .keySet()
                 .forEach(key -> changes.addFirst("the transient setting " + key + " should be null")));
-        tuning().filter(ClusterTuning::pausesPolicies).ifPresent(tuning -> changes.addFirst("ILM may be stopped"));
         return "these changes were not set back: " + ShortText.of(ShortList.of(changes), 4000);
     }
 

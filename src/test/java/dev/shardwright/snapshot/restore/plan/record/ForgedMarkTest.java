@@ -109,13 +109,12 @@ class ForgedMarkTest {
     }
 
     @Test
-    void markOfARecoverySetsBackOnlyWhatARecoveryOfAnyReleaseSets() {
+    void markOfARecoverySetsBackOnlyWhatAnAttemptSets() {
         begin("indices: []");
         Map<String, String> own = Map.of(
                 "indices.recovery.max_bytes_per_sec", RecoveryRate.UNLIMITED.text(),
-                "data_streams.lifecycle.poll_interval", "3650d",
                 "cluster.routing.allocation.node_concurrent_incoming_recoveries", "0");
-        ClusterTuning genuine = new ClusterTuning(own, "0", true);
+        ClusterTuning genuine = new ClusterTuning(own, "0", false);
         assertThat(genuine.with(Map.of("action.destructive_requires_name", "true"))
                         .onlyOfRecovery(world.resource.getSpec()))
                 .isEqualTo(genuine);
