@@ -465,9 +465,6 @@ spec:
               description: "Past runs, and the next ones. Set by the operator; do\
                 \ not edit."
               properties:
-                clearedDrill:
-                  description: The newest drill whose restored indices are deleted.
-                  type: string
                 conditions:
                   description: "Ready: the schedule is valid and its repository is\
                     \ ready. Protected: the last run that has ended was successful,\

@@ -5,6 +5,7 @@ import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.content.ClusterContentSpecBuilder;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -123,11 +124,26 @@ final class ClusterReferences {
     }
 
     boolean hasDocumentMigrations(ElasticCluster cluster) {
-        return migrations.anyIn(cluster);
+        return !migrations.namesIn(cluster).isEmpty();
     }
 
     boolean hasRunningRestores(ElasticCluster cluster) {
-        return restores.anyIn(cluster);
+        return !restores.namesIn(cluster).isEmpty();
+    }
+
+    /** The names of the Restores and of the Migrations that can hold settings of the cluster. */
+    List<Set<String>> runningWork(ElasticCluster cluster) {
+        return List.of(restores.namesIn(cluster), migrations.namesIn(cluster));
+    }
+
+    /** The unfinished Restores and Migrations of its namespace, from the API server: a cache can lack a new one. */
+    List<HasMetadata> unfinishedWork(ElasticCluster cluster) {
+        return Stream.<HasMetadata>concat(
+                        list(Restore.class, cluster).stream().filter(restore -> !restore.hasFinished()),
+                        list(Migration.class, cluster).stream()
+                                .filter(migration -> migration.getStatus() == null
+                                        || migration.getStatus().finishedAt() == null))
+                .toList();
     }
 
     /**

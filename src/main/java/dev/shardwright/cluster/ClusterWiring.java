@@ -67,6 +67,7 @@ final class ClusterWiring implements AutoCloseable {
     private final ClusterWatches watches;
     private final ClusterBackups backups;
     private final Handovers handovers;
+    private final AbandonedHolds holds;
     private final Applier applier;
     private final Reconciliation reconciliation;
 
@@ -147,6 +148,10 @@ final class ClusterWiring implements AutoCloseable {
                 notes,
                 references::hasRunningRestores,
                 new BackgroundReads<>(clock, BackgroundReads.threads("handover"), step -> step, changed));
+        holds = new AbandonedHolds(
+                references,
+                clusters,
+                new BackgroundReads<>(clock, BackgroundReads.threads("abandoned-holds"), ended -> ended, id -> {}));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);
         ReconcileSteps steps = new ReconcileSteps(
                 clock,
@@ -169,7 +174,10 @@ final class ClusterWiring implements AutoCloseable {
                                 lostVolumes.isSufficient(result.cluster(), result.now())
                                         ? Optional.empty()
                                         : Optional.of(OptionalPermission.LostVolumes.missing())),
-                handovers::follow,
+                (result, repositories) -> {
+                    holds.follow(result);
+                    return handovers.follow(result, repositories);
+                },
                 watches,
                 references::schedules);
         reconciliation = new Reconciliation(steps, this::plan);
@@ -202,6 +210,7 @@ final class ClusterWiring implements AutoCloseable {
         volumeHosts.forget(id);
         backups.pauses().forget(id);
         handovers.steps().forget(id);
+        holds.releases().forget(id);
         applier.forget(id);
     }
 

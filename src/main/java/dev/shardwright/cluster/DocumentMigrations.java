@@ -34,10 +34,12 @@ final class DocumentMigrations {
         return source;
     }
 
-    boolean anyIn(ElasticCluster cluster) {
+    Set<String> namesIn(ElasticCluster cluster) {
         return source.getSecondaryResources(cluster).stream()
-                .anyMatch(migration ->
-                        isActive(migration) && clusters(migration).contains(ResourceID.fromResource(cluster)));
+                .filter(migration ->
+                        isActive(migration) && clusters(migration).contains(ResourceID.fromResource(cluster)))
+                .map(migration -> migration.getMetadata().getName())
+                .collect(Collectors.toSet());
     }
 
     /** After its end, it must still remove its control index. A roll-back removes finishedAt. */

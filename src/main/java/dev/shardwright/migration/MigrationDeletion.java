@@ -9,6 +9,9 @@ import dev.shardwright.api.snapshot.MigrationStatus;
 import dev.shardwright.api.snapshot.MigrationStatus.Phase;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.UrlText;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
@@ -71,6 +74,8 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
         context.cutover()
                 .leftBlocked()
                 .forEach(message -> references.warn(run.resource(), BackupEventReason.SourceStaysBlocked, message));
+        leftSettings(run.resource())
+                .ifPresent(message -> references.warn(run.resource(), BackupEventReason.LeftBehind, message));
         leftAliases(run.resource())
                 .ifPresent(message -> references.warn(run.resource(), BackupEventReason.LeftBehind, message));
     }
@@ -150,6 +155,16 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
             case Switching -> traffic.isWanted() ? Usage.Unknown : Usage.Source;
             default -> Usage.Source;
         };
+    }
+
+    /** The message about the hold of a switch that a forced deletion interrupts. An ElasticCluster releases it itself. */
+    private static Optional<String> leftSettings(Migration migration) {
+        return Labels.isTrue(migration, Labels.FORCE_DELETE)
+                        && migration.getSpec().replacesIndex()
+                        && migration.getSpec().target().clusterRef() == null
+                        && !MigrationWorkflow.isOver(migration)
+                ? Optional.of(HeldSettings.adviceToRelease(Holder.ofSwap(migration, true), PartialResults.SETTINGS))
+                : Optional.empty();
     }
 
     /** The message about aliases that remain on the target after the deletion. */

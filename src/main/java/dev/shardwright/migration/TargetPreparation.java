@@ -1,6 +1,5 @@
 package dev.shardwright.migration;
 
-import dev.shardwright.migration.snapshots.CopyRound;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Migration;
@@ -22,6 +21,7 @@ import dev.shardwright.migration.access.MigrationReferences;
 import dev.shardwright.migration.access.SourceIndices;
 import dev.shardwright.migration.plan.DefinitionPlan;
 import dev.shardwright.migration.plan.IgnoredSettings;
+import dev.shardwright.migration.snapshots.CopyRound;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

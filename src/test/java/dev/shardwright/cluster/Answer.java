@@ -16,7 +16,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.elasticsearch.cluster.SnapshotActivity;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cluster.observation.DiskUse;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;

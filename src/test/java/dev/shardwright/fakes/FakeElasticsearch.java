@@ -34,6 +34,9 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.inventory.InventoryApi;
 import dev.shardwright.base.elasticsearch.layout.LayoutApi;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.snapshot.ListedSnapshot;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.elasticsearch.snapshot.NewSnapshot;
@@ -1176,11 +1179,22 @@ public class FakeElasticsearch implements DataApi, FakeSwap, FakeLifecycles {
     }
 
     @Override
-    public Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
-        return putClusterSettings(
-                Set.of(),
-                () -> settings.forEach((key, value) -> transientSettings.compute(
-                        key, (any, before) -> value.map(TextNode::new).orElse(null))));
+    public Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+        return putClusterSettings(Set.of(), () -> {
+            update.persistent()
+                    .forEach((key, value) -> persistentSettings.compute(
+                            key, (any, before) -> value.map(TextNode::new).orElse(null)));
+            update.temporary()
+                    .forEach((key, value) -> transientSettings.compute(
+                            key, (any, before) -> value.map(TextNode::new).orElse(null)));
+        });
+    }
+
+    @Override
+    public Reply<Map<String, String>> partialResultsToTurnOff() {
+        HeldSettings settings = new StoredSettings(persistentSettings, transientSettings).held();
+        return Reply.answer(new PartialResults(settings, Set.copyOf(PartialResults.SETTINGS))
+                .toTurnOff(List.of(new PartialResults.Member(Optional.empty(), Map.of()))));
     }
 
     @Override

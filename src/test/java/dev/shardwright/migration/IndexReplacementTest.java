@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.api.snapshot.MigrationSpecBuilder;
 import dev.shardwright.api.snapshot.NewIndex;
 import dev.shardwright.base.elasticsearch.definition.Definition;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.layout.CopyMarkers;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -240,13 +242,44 @@ class IndexReplacementTest {
         assertThat(values).containsExactly(TextNode.valueOf(value));
     }
 
+    /** This world can copy only within an ElasticCluster, so the cluster becomes an external one at the deletion. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void forcedDeletionNamesTheHoldOfItsSwitchOnlyInAnExternalCluster(boolean isExternal) {
+        declare(1, DEFINITION.replace("goods:", "goods-1:")).operator.before("swap", () -> {
+            Migration forced = world.copy();
+            if (isExternal) {
+                var side = Migrations.migration().getSpec().target();
+                forced.setSpec(MigrationSpecBuilder.builder(forced.getSpec())
+                        .source(side)
+                        .target(side)
+                        .build());
+            }
+            forced.getMetadata().setAnnotations(Map.of(Labels.FORCE_DELETE, "true"));
+            forced.getMetadata().setDeletionTimestamp(world.instant().toString());
+            world.change(forced);
+            world.source.isUnreachable = true;
+        });
+        List<String> events = new ArrayList<>();
+        world.kubernetes.onEvent = (reason, message) -> events.add(message);
+        world.run(60);
+
+        assertThat(world.source.transientSettings).containsKeys(PartialResults.ESQL);
+        assertThat(events.stream()
+                        .anyMatch(event -> event.contains("PUT /_cluster/settings")
+                                && event.contains("shardwright_swap_external_Migration_")))
+                .isEqualTo(isExternal);
+    }
+
     @Test
     void partialResultsStayOffForAnotherSwap() {
         Map<String, JsonNode> other = Map.of(
                 PartialResults.SEARCH,
                 TextNode.valueOf("false"),
-                "cluster.metadata.shardwright_swap",
-                TextNode.valueOf("orders-2"));
+                "cluster.metadata.shardwright.held." + PartialResults.SEARCH,
+                TextNode.valueOf("false"),
+                "cluster.metadata.shardwright_swap_Migration_orders-2",
+                TextNode.valueOf(PartialResults.SEARCH));
         declare(1, DEFINITION).source.transientSettings.putAll(other);
 
         assertThat(world.run(60).result()).startsWith("True Switched");

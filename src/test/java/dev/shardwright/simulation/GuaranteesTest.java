@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.shardwright.api.ElasticClusterSpec;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Reconciliation;
 import dev.shardwright.cluster.plan.rules.NodeRule;

@@ -72,7 +72,7 @@ class CompleteSearchesTest {
         assertThat(answers).as(change).containsExactly("5 hits", "failed");
         Waiting.until("no setting of " + change, EVERY_NODE, cluster::progress, () -> {
             String settings = elastic.get("/_cluster/settings").toString();
-            return !settings.contains("allow_partial_results") && !settings.contains("shardwright_restart");
+            return !settings.contains("allow_partial_results") && !settings.contains("cluster.metadata.shardwright");
         });
     }
 

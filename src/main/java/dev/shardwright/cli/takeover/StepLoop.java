@@ -164,7 +164,8 @@ final class StepLoop {
                         api.orElseThrow().forgetShutdown(shutdown.nodeId());
                     case TakeoverStep.HoldReplicas hold ->
                         api.orElseThrow().setSettings(Map.of(Leftovers.ALLOCATION, Leftovers.ONLY_PRIMARIES));
-                    case TakeoverStep.SetSettings settings -> api.orElseThrow().setSettings(settings.values());
+                    case TakeoverStep.UpdateSettings settings ->
+                        api.orElseThrow().updateSettings(settings.update());
                     case TakeoverStep.RemoveSettings settings ->
                         api.orElseThrow().removeSettings(settings.keys());
                     case TakeoverStep.ClearVotingExclusions clear ->

@@ -96,7 +96,6 @@ public record Plan(
     public List<ElasticsearchStep> stepsWithoutSpec() {
         return elasticsearchSteps.stream()
                 .filter(step -> step instanceof ElasticsearchStep.ForgetShutdown
-                        || step instanceof ElasticsearchStep.KeepPartialResultsOff
                         || step instanceof ElasticsearchStep.TurnOffPartialResults
                         || (step instanceof ElasticsearchStep.RegisterRestart restart
                                 && MoveRegistration.parse(restart.reason()).isPresent()))

@@ -14,6 +14,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The Restores that have changed a cluster and have not ended. They must verify the indices and set their settings back,
@@ -43,11 +44,12 @@ public final class RunningRestores {
                 .toList();
     }
 
-    public boolean anyIn(ElasticCluster cluster) {
+    public Set<String> namesIn(ElasticCluster cluster) {
         Optional<String> name = Optional.of(cluster.getMetadata().getName());
         return source.getSecondaryResources(cluster).stream()
-                .map(RunningRestores::runsIn)
-                .anyMatch(name::equals);
+                .filter(restore -> runsIn(restore).equals(name))
+                .map(restore -> restore.getMetadata().getName())
+                .collect(Collectors.toSet());
     }
 
     /** The name of the ElasticCluster, or the URL of an external cluster; empty before the start and after the end. */

@@ -5,6 +5,7 @@ import dev.shardwright.api.content.ContentReason;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
 import dev.shardwright.base.elasticsearch.layout.IndexEntries;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.content.plan.effect.BodyFormRule;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ObjectFinding;
@@ -172,15 +173,21 @@ public final class ContentSpecRule {
                 .findFirst();
     }
 
+    private static Optional<String> reservedSetting(String name, boolean isManaged) {
+        if (HeldSettings.isReserved(name)) {
+            return Optional.of("the operator records its temporary settings with it. Use another name");
+        }
+        return RESERVED.entrySet().stream()
+                .filter(group -> (name + ".").startsWith(group.getKey() + "."))
+                .filter(group -> isManaged || !group.getKey().startsWith(ALLOCATION))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
     private static Optional<String> reserved(ObjectId id, boolean isManaged) {
         String name = id.name();
         return switch (id.section()) {
-            case Settings ->
-                RESERVED.entrySet().stream()
-                        .filter(group -> (name + ".").startsWith(group.getKey() + "."))
-                        .filter(group -> isManaged || !group.getKey().startsWith(ALLOCATION))
-                        .map(group -> "this setting cannot be declared: " + group.getValue())
-                        .findFirst();
+            case Settings -> reservedSetting(name, isManaged).map(why -> "this setting cannot be declared: " + why);
             case Components -> ownPrefix(OWN_TEMPLATES, name);
             case Synonyms -> ownPrefix(SynonymSets.OWN, name);
             case Roles -> ownPrefix(OWN_ROLES, name);

@@ -3,7 +3,9 @@ package dev.shardwright.content.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.shardwright.api.content.ContentReason;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.content.StoredSettings;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.content.plan.objects.Bodies;
 import dev.shardwright.content.plan.objects.ContentRecord.Entry;
 import dev.shardwright.content.plan.objects.Decision;
@@ -14,7 +16,6 @@ import dev.shardwright.content.plan.objects.ObjectFinding;
 import dev.shardwright.content.plan.objects.ObjectId;
 import dev.shardwright.content.plan.objects.Observed;
 import dev.shardwright.content.plan.objects.Section;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,7 +48,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
             return Decision.unchanged(Optional.of(ignored))
                     .withProblem(new Difference("this setting", value, stored.get(), false).notApplied(id));
         }
-        boolean isForeign = stored.isPresent() && before.isEmpty() && !isOfRestart(id, observed.in(Section.Settings));
+        boolean isForeign = stored.isPresent() && before.isEmpty() && !givesWay(id, Scope.PERSISTENT);
         Optional<ObjectFinding> refusal = isForeign ? owners.refusal(id, Optional.empty()) : Optional.empty();
         if (refusal.isPresent()) {
             return Decision.refuse(refusal.get());
@@ -76,7 +77,7 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
      * somebody may need it during an incident.
      */
     private Decision unlessShadowed(ObjectId id, JsonNode value, Decision decision) {
-        if (isOfRestart(id, observed.temporary())) {
+        if (givesWay(id, Scope.TRANSIENT)) {
             return decision;
         }
         return observed.temporary().containsKey(id.name()) && !Bodies.hasSetting(observed.temporary(), id.name(), value)
@@ -89,12 +90,13 @@ record SettingRule(OwnerRule owners, Observed observed, Set<ObjectId> written) {
     }
 
     /**
-     * Whether the operator has set this setting for a restart. Such a value is no conflict, because the operator
+     * Whether the operator holds this setting for complete searches. Such a value is no conflict, because the operator
      * removes it as soon as it sees the value of a user.
      */
-    private static boolean isOfRestart(ObjectId id, Map<String, JsonNode> settings) {
-        return PartialResults.listedIn(
-                        Optional.ofNullable(settings.get(PartialResults.MARK)).map(JsonNode::asText))
-                .contains(id.name());
+    private boolean givesWay(ObjectId id, Scope scope) {
+        return PartialResults.SETTINGS.contains(id.name())
+                && new StoredSettings(observed.in(Section.Settings), observed.temporary())
+                        .held()
+                        .isHeld(id.name(), scope);
     }
 }

@@ -6,6 +6,7 @@ import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.selection.Selection;
+import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.target.AwsAuthentication;
 import dev.shardwright.base.kubernetes.Message;
@@ -21,6 +22,7 @@ import dev.shardwright.migration.documents.plan.OrderProgress;
 import dev.shardwright.migration.documents.plan.TargetIndexRule;
 import dev.shardwright.migration.documents.plan.VectorRule;
 import dev.shardwright.migration.documents.plan.WantedCopy;
+import dev.shardwright.snapshot.steps.CompleteSearches;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -298,7 +300,13 @@ public final class DocumentCopy {
     }
 
     public IndexSwitch indexSwitch() {
-        return new IndexSwitch(migration.getSpec(), target, new ClusterRoles(migration, workers.kubernetes(), target));
+        return new IndexSwitch(
+                migration.getSpec(),
+                target,
+                new ClusterRoles(migration, workers.kubernetes(), target),
+                new CompleteSearches(
+                        target,
+                        Holder.ofSwap(migration, migration.getSpec().target().clusterRef() == null)));
     }
 
     private CopyOrder.IndexCopy indexCopy(WantedCopy copy, CopyLedger ledger) {

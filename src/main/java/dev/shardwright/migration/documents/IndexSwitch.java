@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * The requests with which a copy takes the place of its old index in the same cluster. Only the {@link CopyMarkers} show
  * how far this is, so each method can be repeated, also in a cluster that was recovered meanwhile.
  */
-public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRoles roles) {
+public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRoles roles, CompleteSearches searches) {
     public static String notOpen(String old) {
         return "Index " + old + " does not exist, or is closed. Open or restore it.";
     }
@@ -175,10 +175,6 @@ public record IndexSwitch(MigrationSpec spec, TargetCluster cluster, ClusterRole
         if (!settings.isEmpty()) {
             cluster.require(api -> api.putSettings(name(), settings));
         }
-    }
-
-    public CompleteSearches searches() {
-        return new CompleteSearches(cluster, name());
     }
 
     public boolean takesOldName() {

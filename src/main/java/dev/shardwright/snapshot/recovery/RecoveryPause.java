@@ -1,27 +1,24 @@
 package dev.shardwright.snapshot.recovery;
 
 import dev.shardwright.api.RecoveryStatus.Paused;
+import dev.shardwright.base.connection.SettingsHolds;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.elasticsearch.answer.Done;
-import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
-import dev.shardwright.base.elasticsearch.content.StoredSettings;
-import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.workflow.WaitingException;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Holds what would change the restored data, and lifts the limits that would keep it out, from the first attempt of a recovery
  * to its end. The settings are transient: they win over those of the lost cluster and of the nodes, a restore of the global state
- * keeps them, and no snapshot has them. They are constants, so the end needs no record.
+ * keeps them, and no snapshot has them.
  */
 public final class RecoveryPause {
     /** Holds replicas while one attempt copies the primaries. It also holds drains, so the attempt sets and removes it. */
@@ -74,13 +71,10 @@ public final class RecoveryPause {
      * or a read-only copy, where they would call the systems of production.
      */
     public static void begin(TargetCluster cluster, boolean isCopy) {
-        Set<String> set = new HashSet<>(
-                cluster.require(DataApi::storedSettings).temporary().keySet());
-        Map<String, String> all = new TreeMap<>();
-        GROUPS.forEach(all::putAll);
+        SettingsHolds holds = new SettingsHolds(cluster);
         // Each request changes the cluster state, so the groups are sent one by one only after a refusal.
-        if (!add(cluster, all, set)) {
-            GROUPS.forEach(group -> add(cluster, group, set));
+        if (!holds.add(Holder.RECOVERY, all())) {
+            GROUPS.forEach(group -> holds.add(Holder.RECOVERY, group));
         }
         cluster.require(api -> api.runLifecyclePolicies(false));
         if (isCopy) {
@@ -90,16 +84,10 @@ public final class RecoveryPause {
         }
     }
 
-    /** Sets the keys of the group that are not set yet, and returns whether the cluster now has all of them. */
-    private static boolean add(TargetCluster cluster, Map<String, String> group, Set<String> set) {
-        Map<String, Optional<String>> missing = new TreeMap<>();
-        group.forEach((key, value) -> missing.put(key, Optional.of(value)));
-        missing.keySet().removeAll(set);
-        if (!missing.isEmpty()
-                && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Accepted<Done>) {
-            set.addAll(missing.keySet());
-        }
-        return set.containsAll(group.keySet());
+    private static Map<String, String> all() {
+        Map<String, String> all = new TreeMap<>();
+        GROUPS.forEach(all::putAll);
+        return all;
     }
 
     /** Ends these parts of the pause. Returns those for which that has failed, each with the cause. */
@@ -119,24 +107,14 @@ public final class RecoveryPause {
         return failures;
     }
 
-    /**
-     * Removes the transient settings of the pause, and also what an attempt has added for the copy. A value that a user
-     * has set meanwhile stays.
-     */
+    /** Releases the settings of the pause, and also what an attempt has added to read the snapshot faster. */
     public static void removeSettings(TargetCluster cluster) {
-        Map<String, Optional<String>> own = new TreeMap<>();
-        StoredSettings stored = cluster.require(DataApi::storedSettings);
-        StandbyPause.end(cluster, stored);
-        stored.temporary().forEach((key, value) -> {
-            Optional<String> paused =
-                    key.equals(RecoveryRate.SETTING) ? Optional.of(RecoveryRate.UNLIMITED.text()) : value(key);
-            if (paused.equals(Optional.of(value.asText()))) {
-                own.put(key, Optional.empty());
-            }
-        });
-        if (!own.isEmpty()) {
-            cluster.require(api -> api.putTransientSettings(own));
-        }
+        StandbyPause.end(cluster);
+        Map<String, String> ofAttempt = new TreeMap<>(ONLY_PRIMARIES);
+        ofAttempt.put(RecoveryRate.SETTING, RecoveryRate.UNLIMITED.text());
+        SettingsHolds holds = new SettingsHolds(cluster);
+        holds.require(settings -> settings.release(Holder.ATTEMPT, Scope.TRANSIENT, ofAttempt));
+        holds.require(settings -> settings.release(Holder.RECOVERY, Scope.TRANSIENT, all()));
     }
 
     /** The value that a setting has during the pause; empty if it keeps its own. */

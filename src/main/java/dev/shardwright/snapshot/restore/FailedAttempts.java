@@ -114,8 +114,7 @@ record FailedAttempts(RestoreRun at) {
             at.cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
             new RestoredIndices(at.cluster()).delete(left, WHY);
         }
-        failed.tuning()
-                .ifPresent(tuning -> new TemporaryChanges(at.cluster()).endTuning(tuning.onlyOfRecovery(at.spec())));
+        failed.tuning().ifPresent(tuning -> TemporaryChanges.endTuning(at, tuning.onlyOfRecovery(at.spec())));
         new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
     }
 

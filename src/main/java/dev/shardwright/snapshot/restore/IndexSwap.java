@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
 import dev.shardwright.base.elasticsearch.layout.DatedSeries;
 import dev.shardwright.base.elasticsearch.layout.OriginalIndex;
+import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -125,7 +126,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
     }
 
     private CompleteSearches searches() {
-        return new CompleteSearches(cluster(), replacement.label());
+        return new CompleteSearches(cluster(), Holder.ofSwap(at.restore(), at.isExternal()));
     }
 
     /**

@@ -88,7 +88,7 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
 
     @Override
     public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
-        new TemporaryChanges(at.cluster()).setBack(record, () -> {
+        new TemporaryChanges(at.cluster()).setBack(at, record, () -> {
             if (RestoreUse.isOfUser(at.restore())) {
                 new RestoredLifecycles(at, record).resume();
             }

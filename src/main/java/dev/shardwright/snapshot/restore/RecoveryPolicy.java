@@ -1,13 +1,13 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.RestoreReason;
-import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.api.snapshot.Restore;
+import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
+import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.recovery.RecoveryPause;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
@@ -53,7 +53,9 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     /** Earlier releases restored the features with the indices. Such an attempt would now end without them. */
     @Legacy(upTo = "629cba45")
     private static void requireFeaturesRestored(RestoreRun at, RestoreRecord record) {
-        if (record.recovery().filter(changes -> changes.coversFeatures(at.spec())).isEmpty()) {
+        if (record.recovery()
+                .filter(changes -> changes.coversFeatures(at.spec()))
+                .isEmpty()) {
             throw new WaitingException(
                     RestoreReason.RecordMissing,
                     Message.of(
@@ -82,7 +84,7 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
     @Override
     public boolean mayHelp(RestoreProgress progress, RestoreRecord record) {
         return !(progress.refused().isEmpty()
-                        && LeftOutData.failed(record, progress).isDone());
+                && LeftOutData.failed(record, progress).isDone());
     }
 
     @Override
@@ -120,7 +122,7 @@ record RecoveryPolicy(boolean isIsolated) implements RestorePolicy {
                             .filter(index -> index.open() && record.hasMade(index))
                             .forEach(index -> at.cluster().require(api -> api.close(index.name())));
         }
-        new TemporaryChanges(at.cluster()).setBack(record, () -> {
+        new TemporaryChanges(at.cluster()).setBack(at, record, () -> {
             if (hasSucceeded && !isIsolated) {
                 new RecoveredPolicies(at, record).resume();
                 if (at.restore().refreshesStandby()) {

@@ -70,7 +70,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         standby.ifPresent(copy -> copy.prepareFor(snapshot.get()));
         ClusterTuning tuning = tuning();
         if (!Features.of(at.spec()).isEmpty()) {
-            new TemporaryChanges(cluster()).tune(tuning);
+            TemporaryChanges.tune(at, tuning);
         }
         RecoveredFeatures features = new RecoveredFeatures(at, snapshot.get());
         List<String> overridden = restoreState(features, marks, tuning);

@@ -4,12 +4,17 @@ import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.snapshot.TestCopies;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
+import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +64,7 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
         at.policy().unfinished(record.get()).ifPresent(changes -> {
             if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, at.place())) {
                 leftBehind.accept(restore, changes);
+                reportHolds(at, record.get());
             } else {
                 at.policy().finish(at, record.get(), false);
                 List<ReplacedIndex> replaced = run.resource().getStatus().replaced();
@@ -72,6 +78,23 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                 }
             }
         });
+    }
+
+    /** An ElasticCluster releases the holds of a deleted Restore. In an external cluster, only a user can. */
+    private void reportHolds(RestoreRun at, RestoreRecord record) {
+        if (!at.isExternal()) {
+            return;
+        }
+        if (record.replacement().isPresent()) {
+            leftBehind.accept(
+                    at.restore(),
+                    HeldSettings.adviceToRelease(Holder.ofSwap(at.restore(), true), PartialResults.SETTINGS));
+        }
+        if (record.tuning().filter(ClusterTuning::changesRate).isPresent()) {
+            leftBehind.accept(
+                    at.restore(),
+                    HeldSettings.adviceToRelease(Holder.ofRate(at.restore(), true), List.of(RecoveryRate.SETTING)));
+        }
     }
 
     @Override

@@ -64,6 +64,10 @@ record RestoreRun(
                         .orElse(true);
     }
 
+    boolean isExternal() {
+        return place.clusterRef() == null;
+    }
+
     RestoreStatusFactory report() {
         return new RestoreStatusFactory(restore(), place, run.now());
     }

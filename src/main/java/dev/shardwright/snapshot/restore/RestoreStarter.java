@@ -81,7 +81,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
 
     private RestoreRecord startIndices() {
         writeMark();
-        record.tuning().ifPresent(new TemporaryChanges(at.cluster())::tune);
+        record.tuning().ifPresent(tuning -> TemporaryChanges.tune(at, tuning));
         // Asked first, because an earlier request can still arrive. Features must not be restored twice.
         boolean hasRun = !record.followsFeatures()
                 && new RestoredState(at.cluster(), at.restore(), record).showsRestoredSystemIndex();

@@ -196,7 +196,7 @@ final class RestoreWorkflow implements Workflow<RestoreStatus> {
         RestoreRun at = at(record);
         // The status can be outdated: if the restore has ended, the settings were already set back.
         if (!RestoreProgressReader.shardsOf(at.cluster(), record).isDone()) {
-            record.tuning().ifPresent(new TemporaryChanges(at.cluster())::tune);
+            record.tuning().ifPresent(tuning -> TemporaryChanges.tune(at, tuning));
             // If the cluster refuses them, the restore only takes longer.
             new TemporaryChanges(at.cluster()).apply(record.speedUp(TemporarySettings.of(spec().indexSettings())));
         }

@@ -3,15 +3,17 @@ package dev.shardwright.snapshot.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.base.connection.ErrorText;
+import dev.shardwright.base.connection.SettingsHolds;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.content.StoredSettings;
-import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -23,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Sends the temporary settings of a restore to its cluster and its indices, and sets them back. */
@@ -48,7 +49,7 @@ public record TemporaryChanges(TargetCluster cluster) {
                 .or(() -> at.references().configuredRate(at.restore(), at.place()));
         Optional<String> wanted = ClusterTuning.rateIn(at.spec());
         if (temporary.isPresent()) {
-            // Such a value can be that of another Restore, so it could not be set back afterwards.
+            // The value of a user wins, and so does that of a Restore that came first.
             wanted = Optional.empty();
         } else if (wanted.isEmpty() && isIdle && ofUser.isEmpty()) {
             wanted = Optional.of(RecoveryRate.UNLIMITED.text());
@@ -59,19 +60,34 @@ public record TemporaryChanges(TargetCluster cluster) {
                 false);
     }
 
-    /**
-     * Sets the transient settings that are missing. A refused setting is
-     * skipped: this server does not offer it, and the restore works without it.
-     */
-    void tune(ClusterTuning tuning) {
-        Map<String, Optional<String>> missing = new TreeMap<>();
-        tuning.settings().forEach((key, value) -> missing.put(key, Optional.of(value)));
-        missing.keySet().removeAll(current(tuning).keySet());
-        if (!missing.isEmpty()
-                && cluster.ask(api -> api.putTransientSettings(missing)) instanceof Outcome.Refused<Done>
-                && missing.size() > 1) {
-            missing.forEach((key, value) -> cluster.ask(api -> api.putTransientSettings(Map.of(key, value))));
+    /** Holds the settings of the tuning. The restore also works without them, so it goes on after a refusal. */
+    static void tune(RestoreRun at, ClusterTuning tuning) {
+        SettingsHolds holds = new SettingsHolds(at.cluster());
+        if (tuning.changesNothing()) {
+            return;
         }
+        if (!at.isExternal()) {
+            holds.add(holder(at), tuning.settings());
+        } else if (!holds.tryToAdd(holder(at), tuning.settings())) {
+            // A managed service may accept the rate, and no key for a hold. Then only the record shows whose it is.
+            tuning.changedRate()
+                    .filter(rate -> !holds.read().temporary().containsKey(RecoveryRate.SETTING))
+                    .ifPresent(rate -> at.cluster()
+                            .ask(api -> api.putTransientSettings(Map.of(RecoveryRate.SETTING, Optional.of(rate)))));
+        }
+    }
+
+    /** Releases the settings of the tuning, also those that have no receipt. */
+    static void endTuning(RestoreRun at, ClusterTuning tuning) {
+        if (!tuning.changesNothing()) {
+            new SettingsHolds(at.cluster())
+                    .require(settings -> settings.release(holder(at), Scope.TRANSIENT, tuning.settings()));
+        }
+    }
+
+    /** The attempts of a recovery are one holder, so each can release what the one before has left. */
+    private static Holder holder(RestoreRun at) {
+        return at.policy().isAttempt() ? Holder.ATTEMPT : Holder.ofRate(at.restore(), at.isExternal());
     }
 
     /**
@@ -79,13 +95,13 @@ public record TemporaryChanges(TargetCluster cluster) {
      *
      * @param then runs if the indices are as before, while the cluster is still tuned
      */
-    void setBack(RestoreRecord record, Runnable then) {
+    void setBack(RestoreRun at, RestoreRecord record, Runnable then) {
         Optional<ErrorResponse> refusal = apply(record.undo());
         if (refusal.isEmpty()) {
             new RestoredIndices(cluster).blockAgain(record);
             then.run();
         }
-        record.tuning().ifPresent(this::endTuning);
+        record.tuning().ifPresent(tuning -> endTuning(at, tuning));
         if (refusal.isPresent()) {
             throw new WaitingException(
                     ConnectionReason.Refused,
@@ -143,29 +159,6 @@ public record TemporaryChanges(TargetCluster cluster) {
         return outcome instanceof Outcome.Refused<Done>(var why) && !why.type().equals(MISSING)
                 ? Optional.of(why)
                 : Optional.empty();
-    }
-
-    /**
-     * Removes the transient settings of the restore. A value that a user has set
-     * meanwhile stays.
-     */
-    void endTuning(ClusterTuning tuning) {
-        Map<String, JsonNode> current = current(tuning);
-        Map<String, Optional<String>> own = new TreeMap<>();
-        tuning.settings().forEach((key, value) -> {
-            if (value(current, key).equals(Optional.of(value))) {
-                own.put(key, Optional.empty());
-            }
-        });
-        if (!own.isEmpty()) {
-            cluster.require(api -> api.putTransientSettings(own));
-        }
-    }
-
-    private Map<String, JsonNode> current(ClusterTuning tuning) {
-        return tuning.settings().isEmpty()
-                ? Map.of()
-                : cluster.require(DataApi::storedSettings).temporary();
     }
 
     private static Optional<String> value(Map<String, JsonNode> settings, String key) {

@@ -120,7 +120,8 @@ class RestoreSafetyApiServerTest extends BackupTest {
     }
 
     @Test
-    @DisplayName("a Restore whose record an earlier release has put into a ConfigMap keeps its indices, and says what to do")
+    @DisplayName(
+            "a Restore whose record an earlier release has put into a ConfigMap keeps its indices, and says what to do")
     void startedByAnEarlierVersion() {
         startUnfinishedRestore();
         stop();

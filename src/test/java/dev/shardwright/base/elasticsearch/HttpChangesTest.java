@@ -9,9 +9,11 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.base.elasticsearch.cluster.DetailAnswers;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -70,29 +72,16 @@ class HttpChangesTest extends OneServerTest {
     }
 
     @Test
-    void searchSettingsBecomePersistentInOneRequest() {
+    void persistentAndTransientSettingsChangeInOneRequest() {
         server.answers(200, DetailAnswers.ACKNOWLEDGED);
-        assertThat(api.keepPartialResultsOff(Set.of("a"), Set.of("a")).asOptional())
-                .isPresent();
-        assertThat(server.sent())
-                .singleElement()
-                .asString()
-                .contains("\"persistent\":{\"a\":\"false\",\"cluster.metadata.shardwright_restart\":\"a\"}")
-                .contains("\"transient\":{\"a\":null,\"cluster.metadata.shardwright_restart\":null}");
-    }
-
-    @Test
-    void searchSettingsAndTheirMarkChangeInOneRequest() {
-        server.answers(200, DetailAnswers.ACKNOWLEDGED);
-        assertThat(api.turnOffPartialResults(Set.of("b", "a"), Set.of("c"), false)
+        assertThat(api.updateSettings(
+                                new SettingsUpdate(Map.of("a", Optional.of("false")), Map.of("a", Optional.empty())))
                         .asOptional())
                 .isPresent();
         assertThat(server.sent())
                 .singleElement()
-                .satisfies(
-                        sent -> assertThat(sent)
-                                .endsWith(
-                                        "{\"transient\":{\"a\":\"false\",\"b\":\"false\",\"c\":null,\"cluster.metadata.shardwright_restart\":\"a,b\"}}"));
+                .asString()
+                .endsWith("{\"persistent\":{\"a\":\"false\"},\"transient\":{\"a\":null}}");
     }
 
     @Test

@@ -11,6 +11,9 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cli.takeover.client.ClusterFacts;
 import dev.shardwright.cli.takeover.client.ClusterInventory;
@@ -18,6 +21,7 @@ import dev.shardwright.cli.takeover.client.ClusterInventory.KeyOwner;
 import dev.shardwright.cli.takeover.client.ClusterInventory.License;
 import dev.shardwright.cli.takeover.client.TakeoverApi;
 import dev.shardwright.cli.takeover.objects.Kind;
+import dev.shardwright.fakes.HeldInMemory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +49,7 @@ final class FakeNodes implements TakeoverApi {
     final Set<String> recovered = new HashSet<>();
     final Map<String, Shutdowns.Entry> shutdowns = new TreeMap<>();
     final Map<String, String> settings = new TreeMap<>();
+    final List<SettingsUpdate> updates = new ArrayList<>();
     final List<ClusterView.VotingExclusion> exclusions = new ArrayList<>();
     final List<ShardCopy> moreShards = new ArrayList<>();
     final Set<String> copiedInFull = new TreeSet<>();
@@ -164,6 +169,7 @@ final class FakeNodes implements TakeoverApi {
         List<Member> nodes = members.keySet().stream()
                 .map(id -> new Member(id, id, members.get(id), roles.get(id), Map.of()))
                 .toList();
+        HeldSettings held = new HeldSettings(Map.copyOf(settings), Map.of());
         return Reply.answer(new ClusterFacts(
                 new ClusterView(
                         fixture.clusterName,
@@ -178,7 +184,9 @@ final class FakeNodes implements TakeoverApi {
                         ? ClusterHealth.Status.GREEN
                         : ClusterHealth.Status.YELLOW,
                 new Shutdowns.Registered(List.copyOf(shutdowns.values())),
-                Map.copyOf(settings),
+                held,
+                new PartialResults(held, Set.copyOf(PartialResults.SETTINGS))
+                        .toTurnOff(List.of(new PartialResults.Member(Optional.empty(), Map.of()))),
                 hasDesiredNodes));
     }
 
@@ -226,6 +234,12 @@ final class FakeNodes implements TakeoverApi {
     @Override
     public Reply<Done> setSettings(Map<String, String> values) {
         return change(() -> settings.putAll(values));
+    }
+
+    @Override
+    public Reply<Done> updateSettings(SettingsUpdate update) {
+        updates.add(update);
+        return change(() -> HeldInMemory.apply(update.persistent(), settings));
     }
 
     @Override

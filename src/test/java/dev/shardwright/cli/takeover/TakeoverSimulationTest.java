@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord;
@@ -65,6 +66,9 @@ class TakeoverSimulationTest {
         assertThat(world.forwards()).isEqualTo(ExitCode.DONE);
         assertThat(world.output())
                 .containsSubsequence("Turn partial search results off", "Stop ", "Allow partial search results again");
+        assertThat(world.nodes.updates)
+                .hasSize(2)
+                .allMatch(update -> update.persistent().keySet().containsAll(PartialResults.SETTINGS));
 
         World chosen = new World(fixture, fullStop, 1);
         chosen.nodes.settings.put("search.default_allow_partial_results", "true");

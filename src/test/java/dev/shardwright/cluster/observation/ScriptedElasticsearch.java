@@ -26,6 +26,7 @@ import dev.shardwright.base.elasticsearch.cluster.StateApi;
 import dev.shardwright.base.elasticsearch.cluster.StateApi.ClusterState;
 import dev.shardwright.base.elasticsearch.cluster.Statistics;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.time.Instant;
@@ -220,13 +221,8 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
-        return change("turnOffPartialResults", () -> {});
-    }
-
-    @Override
-    public Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes) {
-        return change("keepPartialResultsOff", () -> {});
+    public Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+        return change("updateSettings", () -> {});
     }
 
     @Override

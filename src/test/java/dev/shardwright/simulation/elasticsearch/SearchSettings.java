@@ -1,9 +1,10 @@
 package dev.shardwright.simulation.elasticsearch;
 
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
+import dev.shardwright.fakes.HeldInMemory;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The cluster settings about partial search results. */
@@ -26,14 +27,9 @@ public final class SearchSettings {
         return !"false".equals(all().get(PartialResults.SEARCH));
     }
 
-    void turnOff(Set<String> settings, Set<String> released, boolean isPersistent) {
-        Map<String, String> values = isPersistent ? persistent : temporary;
-        values.keySet().removeAll(released);
-        values.remove(PartialResults.MARK);
-        settings.forEach(key -> values.put(key, "false"));
-        if (!settings.isEmpty()) {
-            values.put(PartialResults.MARK, String.join(",", settings));
-        }
+    void update(SettingsUpdate update) {
+        HeldInMemory.apply(update.persistent(), persistent);
+        HeldInMemory.apply(update.temporary(), temporary);
     }
 
     PartialResults answer() {

@@ -21,6 +21,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.elasticsearch.cluster.StateApi;
 import dev.shardwright.base.elasticsearch.cluster.StateApi.ClusterState;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.simulation.SeededRandom;
 import dev.shardwright.simulation.Trace;
@@ -343,18 +344,9 @@ public final class SimApi implements ElasticsearchApi, SimState {
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
-        return change("partial results off " + settings, () -> {
-            cluster.routing().allocation().search().turnOff(settings, released, persistent);
-            return true;
-        });
-    }
-
-    @Override
-    public Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes) {
-        return change("partial results stay off " + settings, () -> {
-            cluster.routing().allocation().search().turnOff(settings, Set.of(), true);
-            cluster.routing().allocation().search().turnOff(Set.of(), transientOnes, false);
+    public Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+        return change("settings " + update.body(), () -> {
+            cluster.routing().allocation().search().update(update);
             return true;
         });
     }

@@ -34,6 +34,21 @@ class StoredRecoveryFormatsTest {
     }
 
     @Test
+    void pauseThatAnEarlierReleaseHasBegunIsContinuedAndEnded() {
+        FakeElasticsearch cluster = new FakeElasticsearch();
+        for (String setting : StoredSamples.text("recovery.pause").split(" ", -1)) {
+            String[] parts = setting.split("=", -1);
+            cluster.transientSettings.put(parts[0], new TextNode(parts[1]));
+        }
+        cluster.transientSettings.remove(RecoveryPause.CLOSING);
+
+        RecoveryPause.begin(FakeMarks.in(cluster), false);
+        RecoveryPause.removeSettings(FakeMarks.in(cluster));
+
+        assertThat(cluster.transientSettings).isEmpty();
+    }
+
+    @Test
     void annotationsOfAStandby() {
         assertWritten(
                 "standby.annotations",

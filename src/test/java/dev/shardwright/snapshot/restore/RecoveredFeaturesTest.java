@@ -232,6 +232,7 @@ class RecoveredFeaturesTest {
         var before = List.copyOf(world.cluster.indices.keySet());
 
         world.stopAfter(60);
+        assertThat(world.restore()).isFalse();
 
         assertThat(world.succeeded().getReason()).isEqualTo("RecordMissing");
         assertThat(world.succeeded().getMessage()).contains("an earlier release", "Delete this Restore");

@@ -13,7 +13,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.backup.plan.ReplacementWaitRule;
@@ -70,10 +70,11 @@ class ReplaceTest {
         assertThat(world.cluster.indices.get(copy).details().replicas()).isEqualTo(2);
     }
 
-    @Test
-    void noSearchIsPartialWhileAnIndexIsDeleted() {
+    @ParameterizedTest
+    @ValueSource(strings = {PartialResults.SEARCH, PartialResults.ESQL, PartialResults.EQL})
+    void noSearchIsPartialWhileAnIndexIsDeleted(String setting) {
         List<JsonNode> values = new ArrayList<>();
-        world.operator.before("swap", () -> values.add(world.cluster.transientSettings.get(PartialResults.SEARCH)));
+        world.operator.before("swap", () -> values.add(world.cluster.transientSettings.get(setting)));
 
         end(world, "Verified");
 
@@ -87,13 +88,13 @@ class ReplaceTest {
         Map<String, JsonNode> own = Map.of(PartialResults.SEARCH, TextNode.valueOf(value));
         boolean isTransient = section.equals("transient");
         (isTransient ? world.cluster.transientSettings : world.cluster.persistentSettings).putAll(own);
-        Runnable isUnchanged =
-                () -> assertThat(world.cluster.transientSettings).isEqualTo(isTransient ? own : Map.of());
+        Runnable isUnchanged = () -> assertThat(world.cluster.transientSettings.get(PartialResults.SEARCH))
+                .isEqualTo(isTransient ? TextNode.valueOf(value) : null);
         world.operator.before("swap", isUnchanged);
 
         end(world, "Verified");
 
-        isUnchanged.run();
+        assertThat(world.cluster.transientSettings).isEqualTo(isTransient ? own : Map.of());
     }
 
     @Test
@@ -117,13 +118,27 @@ class ReplaceTest {
     }
 
     @Test
-    void whatAnotherSwapHasLeftIsTakenOver() {
+    void whatASwapOfAnEarlierReleaseHasLeftIsReleased() {
         world.cluster.transientSettings.put(PartialResults.SEARCH, TextNode.valueOf("false"));
         world.cluster.transientSettings.put("cluster.metadata.shardwright_swap", TextNode.valueOf("gone"));
 
         end(world, "Verified");
 
         world.assertReplaced("taken over");
+    }
+
+    @Test
+    void aRestartThatBeginsDuringTheSwapStaysProtected() {
+        String restart = "cluster.metadata.shardwright_restart";
+        world.onceBefore(
+                "swap", () -> world.cluster.transientSettings.put(restart, TextNode.valueOf(PartialResults.SEARCH)));
+
+        end(world, "Verified");
+
+        assertThat(world.cluster.transientSettings)
+                .containsEntry(PartialResults.SEARCH, TextNode.valueOf("false"))
+                .containsKey(restart)
+                .hasSize(3);
     }
 
     @Test

@@ -6,9 +6,17 @@ import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RepositoryReason;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.connection.LinkState;
+import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
+import dev.shardwright.base.elasticsearch.answer.Outcome;
+import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -87,6 +95,49 @@ class RestoreDeletionTest {
         world.resource.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
         assertThat(world.delete()).isTrue();
         assertThat(world.leftBehind).hasSize(1);
+    }
+
+    /** A Restore with a rate, which is copying shards in an external cluster. */
+    private static RestoreWorld external(CheckedCluster cluster) {
+        RestoreWorld external = new RestoreWorld(cluster, "maxBytesPerSec: 9mb");
+        external.repository
+                .orElseThrow()
+                .setSpec(Serialization.unmarshal(
+                        "external: {url: 'https://search.example.org'}\nfs: {location: /backup}",
+                        SnapshotRepositorySpec.class));
+        external.storeTwoIndices();
+        external.stopAfter(1);
+        assertThat(external.restore()).isFalse();
+        external.stopAfter(35);
+        return external;
+    }
+
+    @Test
+    void anEventNamesTheHoldInAnExternalCluster() {
+        RestoreWorld external = external(new CheckedCluster());
+        external.resource.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
+
+        assertThat(external.delete()).isTrue();
+        assertThat(external.cluster.transientSettings).hasSize(3);
+        assertThat(external.leftBehind.getLast())
+                .contains("PUT /_cluster/settings")
+                .contains(external.cluster.transientSettings.keySet());
+    }
+
+    @Test
+    void aServiceThatRefusesHoldsGetsTheRateAndLosesItAgain() {
+        RestoreWorld external = external(new CheckedCluster() {
+            @Override
+            public Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+                return update.temporary().keySet().stream().anyMatch(HeldSettings::isReserved)
+                        ? Reply.failure(FailureKind.UNAUTHORIZED, "payload is not allowed")
+                        : super.updateSettings(update);
+            }
+        });
+        assertThat(external.cluster.transientSettings).containsOnlyKeys(RecoveryRate.SETTING);
+
+        assertThat(external.delete()).isTrue();
+        assertThat(external.cluster.transientSettings).isEmpty();
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.shardwright.base.elasticsearch.cluster;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.shardwright.base.elasticsearch.cluster;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.util.List;
@@ -90,11 +91,8 @@ public interface ElasticsearchApi extends StateApi {
     /** Sets the awareness attributes as a transient setting. An empty list removes it. */
     Reply<Outcome<Done>> setAwareness(List<String> attributes);
 
-    /** Sets these settings to false, marks exactly these as the operator's, and removes the released ones. */
-    Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent);
-
-    /** Sets and marks these settings as persistent ones. The same request removes the transient ones and their mark. */
-    Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes);
+    /** Changes persistent and transient cluster settings in one request. */
+    Reply<Outcome<Done>> updateSettings(SettingsUpdate update);
 
     /** Excludes a master-eligible node from voting. Returns before the exclusion takes effect. */
     Reply<Outcome<Done>> excludeFromVoting(String nodeName);

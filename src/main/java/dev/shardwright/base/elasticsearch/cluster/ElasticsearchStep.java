@@ -5,6 +5,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import java.util.List;
 import java.util.Set;
 
@@ -38,20 +39,11 @@ public sealed interface ElasticsearchStep {
         }
     }
 
-    /** Turns exactly these settings for partial search results off, and removes the operator's value of the released ones. */
-    record TurnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent)
-            implements ElasticsearchStep {
+    /** Holds exactly these settings for partial search results, with this update. */
+    record TurnOffPartialResults(Set<String> settings, SettingsUpdate update) implements ElasticsearchStep {
         @Override
         public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
-            return api.turnOffPartialResults(settings, released, persistent);
-        }
-    }
-
-    /** Replaces the operator's transient settings for partial search results by persistent ones. */
-    record KeepPartialResultsOff(Set<String> settings, Set<String> transientOnes) implements ElasticsearchStep {
-        @Override
-        public Reply<Outcome<Done>> execute(ElasticsearchApi api) {
-            return api.keepPartialResultsOff(settings, transientOnes);
+            return api.updateSettings(update);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.shardwright.base.elasticsearch.cluster;
 
 import co.elastic.clients.elasticsearch.cluster.DeleteVotingConfigExclusionsRequest;
 import co.elastic.clients.elasticsearch.cluster.PostVotingConfigExclusionsRequest;
-import co.elastic.clients.elasticsearch.cluster.PutClusterSettingsRequest;
 import co.elastic.clients.elasticsearch.cluster.RerouteRequest;
 import co.elastic.clients.elasticsearch.nodes.ReloadSecureSettingsRequest;
 import co.elastic.clients.json.JsonData;
@@ -18,7 +17,7 @@ import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.network.Connections;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
@@ -27,9 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -258,31 +255,8 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     }
 
     @Override
-    public Reply<Outcome<Done>> turnOffPartialResults(Set<String> settings, Set<String> released, boolean persistent) {
-        Map<String, JsonData> values = partialResults(settings, released);
-        return putSearchSettings(request -> persistent ? request.persistent(values) : request.transient_(values));
-    }
-
-    @Override
-    public Reply<Outcome<Done>> keepPartialResultsOff(Set<String> settings, Set<String> transientOnes) {
-        return putSearchSettings(request -> request.persistent(partialResults(settings, Set.of()))
-                .transient_(partialResults(Set.of(), transientOnes)));
-    }
-
-    private Reply<Outcome<Done>> putSearchSettings(UnaryOperator<PutClusterSettingsRequest.Builder> settings) {
-        return change(Request.confirmed(
-                Map.of("master_timeout", "2s", "timeout", "2s"),
-                es -> es.cluster().putSettings(settings::apply).acknowledged()));
-    }
-
-    private static Map<String, JsonData> partialResults(Set<String> off, Set<String> released) {
-        Map<String, JsonData> values = new TreeMap<>();
-        released.forEach(key -> values.put(key, JsonData.of(JsonValue.NULL)));
-        off.forEach(key -> values.put(key, JsonData.of("false")));
-        values.put(
-                PartialResults.MARK,
-                JsonData.of(off.isEmpty() ? JsonValue.NULL : String.join(",", new TreeSet<>(off))));
-        return values;
+    public Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+        return change(Request.put("/_cluster/settings?master_timeout=2s&timeout=2s", update.body()));
     }
 
     /**

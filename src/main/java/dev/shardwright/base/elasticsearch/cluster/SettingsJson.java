@@ -5,7 +5,7 @@ import static dev.shardwright.base.elasticsearch.answer.MalformedAnswerException
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -13,6 +13,7 @@ import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.index.SwapApi.NewAlias;
+import dev.shardwright.base.elasticsearch.settings.HttpPartialResults;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,11 @@ public interface HttpSwap extends SwapApi {
 
     /** The connection to the cluster. */
     ExactNameClient client();
+
+    @Override
+    default Reply<Map<String, String>> partialResultsToTurnOff() {
+        return HttpPartialResults.toTurnOff(client()::ask);
+    }
 
     @Override
     default Reply<Outcome<Done>> cloneIndex(String source, String target, Map<String, Optional<String>> settings) {

@@ -40,6 +40,9 @@ public interface SwapApi {
     /** The indices of the snapshots that are being taken. They cannot be deleted. */
     Reply<Outcome<Set<String>>> indicesInRunningSnapshots();
 
+    /** The settings with which no search is partial, and their values. */
+    Reply<Map<String, String>> partialResultsToTurnOff();
+
     /** An alias to add, with the options of {@link #aliasOptions}. */
     record NewAlias(String index, String alias, ObjectNode options) {}
 }

@@ -20,6 +20,7 @@ import dev.shardwright.base.elasticsearch.answer.Requests;
 import dev.shardwright.base.elasticsearch.http.ExactNameClient;
 import dev.shardwright.base.elasticsearch.http.Limits.Kind;
 import dev.shardwright.base.elasticsearch.http.Request;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -347,22 +348,14 @@ public interface HttpSnapshots extends SnapshotApi {
     }
 
     @Override
-    default Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
-        ObjectNode values = JsonNodeFactory.instance.objectNode();
-        settings.forEach((key, value) -> values.put(key, value.orElse(null)));
-        return putClusterSettings("transient", values);
+    default Reply<Outcome<Done>> updateSettings(SettingsUpdate update) {
+        return change(Request.put("/_cluster/settings?master_timeout=20s&timeout=20s", update.body()));
     }
 
     @Override
     default Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys) {
-        ObjectNode values = JsonNodeFactory.instance.objectNode();
-        keys.forEach(values::putNull);
-        return putClusterSettings("persistent", values);
-    }
-
-    private Reply<Outcome<Done>> putClusterSettings(String scope, ObjectNode values) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode().set(scope, values);
-        return change(Request.put("/_cluster/settings?master_timeout=20s&timeout=20s", body));
+        return updateSettings(new SettingsUpdate(
+                keys.stream().collect(Collectors.toMap(key -> key, key -> Optional.empty())), Map.of()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.shardwright.base.elasticsearch.snapshot;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,12 @@ public interface SnapshotApi {
     Reply<Outcome<Done>> startRestore(String repository, String snapshot, NewRestore restore);
 
     /** Sets all of these transient cluster settings, or none. An empty value resets one. */
-    Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings);
+    default Reply<Outcome<Done>> putTransientSettings(Map<String, Optional<String>> settings) {
+        return updateSettings(new SettingsUpdate(Map.of(), settings));
+    }
+
+    /** Changes persistent and transient cluster settings in one request. */
+    Reply<Outcome<Done>> updateSettings(SettingsUpdate update);
 
     /** Resets all of these persistent cluster settings, or none. A key can end with {@code *}. */
     Reply<Outcome<Done>> resetPersistentSettings(Set<String> keys);

@@ -4,17 +4,20 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * The state of a cluster.
  *
- * @param settings the persistent and transient settings; a transient one hides the other
+ * @param held the persistent and transient settings
+ * @param partialResultsToTurnOff the settings with which no search is partial, and their values
  * @param hasDesiredNodes whether an orchestrator has stored which nodes the cluster should have
  */
 public record ClusterFacts(
@@ -22,8 +25,16 @@ public record ClusterFacts(
         List<ShardCopy> shards,
         ClusterHealth.Status health,
         Shutdowns shutdowns,
-        Map<String, String> settings,
+        HeldSettings held,
+        Map<String, String> partialResultsToTurnOff,
         boolean hasDesiredNodes) {
+
+    /** The cluster settings that are in force. */
+    public Map<String, String> settings() {
+        Map<String, String> all = new TreeMap<>(held.persistent());
+        all.putAll(held.temporary());
+        return all;
+    }
 
     public Optional<ClusterView.Member> member(String name) {
         return view.nodes().stream().filter(node -> node.name().equals(name)).findFirst();

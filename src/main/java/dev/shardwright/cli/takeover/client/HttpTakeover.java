@@ -12,6 +12,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Requests;
 import dev.shardwright.base.elasticsearch.answer.ServerState;
+import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
@@ -21,6 +22,9 @@ import dev.shardwright.base.elasticsearch.http.ClusterClient;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.license.HttpLicense;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.HttpPartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.cli.takeover.client.ClusterInventory.KeyOwner;
@@ -35,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The requests of a takeover to one node. */
 public final class HttpTakeover implements TakeoverApi, AutoCloseable {
@@ -75,7 +78,8 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                     state.shards(),
                     requests.answer(cluster.health()).status(),
                     requests.answer(shutdowns()),
-                    effective(requests.answer(settings())),
+                    requests.answer(settings()),
+                    requests.answer(HttpPartialResults.toTurnOff(client::ask)),
                     requests.answer(hasDesiredNodes()));
         });
     }
@@ -99,27 +103,12 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                                 : Reply.answer(shutdowns));
     }
 
-    private Reply<JsonNode> settings() {
-        return client.ask(Request.get(SETTINGS, JsonNode.class, answer -> {
-            MalformedAnswerException.require(
-                    answer.path("persistent").isObject()
-                            && answer.path("transient").isObject(),
-                    "settings are missing");
-            return answer;
-        }));
-    }
-
-    private static Map<String, String> effective(JsonNode settings) {
-        Map<String, String> all = new TreeMap<>();
-        for (String section : List.of("persistent", "transient")) {
-            settings.path(section)
-                    .forEachEntry((key, value) -> all.put(
-                            key,
-                            value.isArray()
-                                    ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
-                                    : value.asText()));
-        }
-        return all;
+    private Reply<HeldSettings> settings() {
+        return client.ask(Request.get(
+                SETTINGS,
+                DynamicSettings.class,
+                all -> new HeldSettings(
+                        all.persistent().values(), all.temporary().values())));
     }
 
     /**
@@ -150,8 +139,8 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                     .distinct()
                     .toList();
             List<IndexInfo> indices = requests.answer(cluster.indicesWithMappings(names));
-            Set<String> temporary = new TreeSet<>();
-            requests.answer(settings()).path("transient").fieldNames().forEachRemaining(temporary::add);
+            Set<String> temporary =
+                    new TreeSet<>(requests.answer(settings()).temporary().keySet());
             return new ClusterInventory(versions, plugins, indices, temporary, license(), keyOwners());
         });
     }
@@ -268,6 +257,11 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
         values.forEach(body.putObject("persistent")::put);
         values.keySet().forEach(body.putObject("transient")::putNull);
         return client.ask(Request.put(SETTINGS, body));
+    }
+
+    @Override
+    public Reply<Done> updateSettings(SettingsUpdate update) {
+        return client.ask(Request.put(SETTINGS, update.body()));
     }
 
     @Override

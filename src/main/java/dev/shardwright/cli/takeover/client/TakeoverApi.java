@@ -2,6 +2,7 @@ package dev.shardwright.cli.takeover.client;
 
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ public interface TakeoverApi {
 
     /** Sets persistent settings, and removes the transient ones that would hide them. */
     Reply<Done> setSettings(Map<String, String> values);
+
+    Reply<Done> updateSettings(SettingsUpdate update);
 
     /** Removes persistent and transient settings. */
     Reply<Done> removeSettings(List<String> keys);

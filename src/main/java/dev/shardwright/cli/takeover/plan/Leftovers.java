@@ -4,7 +4,9 @@ import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.cli.takeover.client.ClusterFacts;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord.Node;
 import dev.shardwright.cli.takeover.source.SourceKind;
@@ -12,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,9 +24,6 @@ public final class Leftovers {
     public static final String ALLOCATION = ClusterSettings.PREFIX + "enable";
     public static final String ONLY_PRIMARIES = "primaries";
     public static final String EXCLUDED_NAMES = ClusterSettings.PREFIX + "exclude._name";
-
-    /** Shows that the takeover has turned partial search results off, and not a user. */
-    private static final String SEARCH_MARK = "cluster.metadata.shardwright_takeover";
 
     /**
      * The reason with which ECK's pods register their own restart. Only ECK would remove such a registration, so the
@@ -66,14 +64,13 @@ public final class Leftovers {
         return ONLY_PRIMARIES.equals(facts.settings().get(ALLOCATION));
     }
 
-    /** Lets a search fail that would miss the shards of a stopped node, unless a user has set a value. */
+    /** Lets a search fail that would miss the shards of a stopped node. The hold must outlast a full stop. */
     static Optional<TakeoverStep> requireCompleteSearches(TakeoverState state) {
         return state.facts()
-                .filter(facts -> !facts.settings().containsKey(PartialResults.SEARCH))
                 .filter(facts -> state.to() == Side.NEW || !hasArchivedSettings(facts))
-                .map(facts -> new TakeoverStep.SetSettings(
+                .flatMap(facts -> step(
                         "Turn partial search results off until all nodes have moved",
-                        Map.of(PartialResults.SEARCH, "false", SEARCH_MARK, PartialResults.SEARCH)));
+                        facts.held().add(Holder.TAKEOVER, Scope.PERSISTENT, facts.partialResultsToTurnOff())));
     }
 
     /**
@@ -86,12 +83,12 @@ public final class Leftovers {
 
     static Optional<TakeoverStep> allowPartialResults(TakeoverState state) {
         return state.facts()
-                .filter(facts -> facts.settings().containsKey(SEARCH_MARK))
-                .map(facts -> new TakeoverStep.RemoveSettings(
-                        "Allow partial search results again",
-                        "false".equals(facts.settings().get(PartialResults.SEARCH))
-                                ? List.of(PartialResults.SEARCH, SEARCH_MARK)
-                                : List.of(SEARCH_MARK)));
+                .flatMap(facts ->
+                        step("Allow partial search results again", facts.held().release(Holder.TAKEOVER::equals)));
+    }
+
+    private static Optional<TakeoverStep> step(String text, SettingsUpdate update) {
+        return update.changesNothing() ? Optional.empty() : Optional.of(new TakeoverStep.UpdateSettings(text, update));
     }
 
     /** Removes what the move has set, when all nodes are back. */

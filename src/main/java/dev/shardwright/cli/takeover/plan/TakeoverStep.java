@@ -1,8 +1,8 @@
 package dev.shardwright.cli.takeover.plan;
 
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.Map;
 
 /** What a takeover does next. The text is a line of its progress. */
 public sealed interface TakeoverStep {
@@ -25,7 +25,7 @@ public sealed interface TakeoverStep {
     /** Flushes all indices, and lets the cluster allocate no replicas. */
     record HoldReplicas(String text) implements TakeoverStep {}
 
-    record SetSettings(String text, Map<String, String> values) implements TakeoverStep {}
+    record UpdateSettings(String text, SettingsUpdate update) implements TakeoverStep {}
 
     record RemoveSettings(String text, List<String> keys) implements TakeoverStep {}
 

@@ -113,7 +113,6 @@ final class StepRunner {
                 off.settings().isEmpty()
                         ? "Allowing partial search results again"
                         : "Turning partial search results off";
-            case ElasticsearchStep.KeepPartialResultsOff keep -> "Keeping partial search results off for a hibernation";
             case ElasticsearchStep.ExcludeFromVoting exclusion -> "Excluding from voting: " + exclusion.node();
             case ElasticsearchStep.ClearVotingExclusions clear -> "Clearing voting exclusions";
             case ElasticsearchStep.RetryFailedShards retry -> "Retrying failed shards";

@@ -1,14 +1,14 @@
 package dev.shardwright.cluster.plan.rules;
 
 import dev.shardwright.api.ConditionReason;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
 import dev.shardwright.cluster.observation.NodeCondition;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /** A hibernation stops the nodes when no snapshot needs them, and partial search results are off. */
 public final class ClusterHibernationRule {
@@ -80,9 +80,9 @@ public final class ClusterHibernationRule {
         if (s.facts().isEmpty() || !PartialResultsRule.acceptsSettings(s)) {
             return Optional.empty();
         }
-        Set<String> wanted = PartialResultsRule.toTurnOff(s);
-        PartialResults actual = s.details().settings().partialResults();
-        return wanted.isEmpty() || (actual.persistent() && actual.off().containsAll(wanted))
+        boolean arePersistent =
+                PartialResultsRule.settings(s).scopeOf(Holder.RESTART).equals(Optional.of(Scope.PERSISTENT));
+        return PartialResultsRule.toTurnOff(s).isEmpty() || (arePersistent && PartialResultsRule.areOff(s))
                 ? Optional.empty()
                 : Optional.of("spec.hibernate is true: " + PartialResultsRule.pending(s));
     }

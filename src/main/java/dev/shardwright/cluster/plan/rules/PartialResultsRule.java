@@ -1,17 +1,17 @@
 package dev.shardwright.cluster.plan.rules;
 
+import dev.shardwright.base.elasticsearch.cluster.NodeSetup;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
-import dev.shardwright.cluster.observation.ElasticsearchFacts;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.cluster.plan.context.NodeView;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import dev.shardwright.cluster.plan.context.PlannedChanges;
 import dev.shardwright.cluster.resources.pod.UserSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A node with shards stops only when a search that misses them fails. A value that a user has set wins. */
 public final class PartialResultsRule {
@@ -21,9 +21,7 @@ public final class PartialResultsRule {
     private PartialResultsRule() {}
 
     static Optional<String> partialResultsAllowed(NodeView node, PlanContext s, PlannedChanges chosen) {
-        if (!takesShardsAway(node, s)
-                || !acceptsSettings(s)
-                || s.details().settings().partialResults().off().containsAll(toTurnOff(s))) {
+        if (!takesShardsAway(node, s) || !acceptsSettings(s) || areOff(s)) {
             return Optional.empty();
         }
         return Optional.of(pending(s));
@@ -59,32 +57,31 @@ public final class PartialResultsRule {
                 && !(s.details().shutdowns() instanceof Shutdowns.Refused);
     }
 
-    /** The settings that must be off while a node is away. */
-    public static Set<String> toTurnOff(PlanContext s) {
-        List<ElasticsearchFacts.Node> members = s.facts().orElseThrow().nodes();
-        return s.details().settings().partialResults().free().stream()
-                .filter(key -> members.stream()
-                        .flatMap(member -> member.version().stream())
-                        .allMatch(version -> PartialResults.isKnownTo(key, version)))
-                .filter(key -> !isLeftToUser(key, s))
-                .collect(Collectors.toSet());
+    /** Whether the restart holds all settings that it needs. */
+    static boolean areOff(PlanContext s) {
+        return settings(s)
+                .heldBy(Holder.RESTART)
+                .keySet()
+                .containsAll(toTurnOff(s).keySet());
     }
 
-    /**
-     * Whether the operator leaves this setting alone: all nodes have a value of their own, or a node or the spec has
-     * one other than false. A transient setting would override these. If only some nodes have false, the others still
-     * need the operator's setting.
-     */
-    private static boolean isLeftToUser(String key, PlanContext s) {
-        List<Optional<String>> running = s.facts().orElseThrow().nodes().stream()
-                .map(member -> member.setup().map(setup -> setup.settings().get(key)))
+    public static HeldSettings settings(PlanContext s) {
+        return s.details().settings().partialResults().settings();
+    }
+
+    /** The settings that must be off while a node is away. A value in the spec wins before a node runs with it. */
+    public static Map<String, String> toTurnOff(PlanContext s) {
+        List<PartialResults.Member> members = s.facts().orElseThrow().nodes().stream()
+                .map(member -> new PartialResults.Member(
+                        member.version(),
+                        member.setup().map(NodeSetup::settings).orElse(Map.of())))
                 .toList();
-        Stream<String> inSpec = s.cluster().getSpec().nodePools().stream()
+        Map<String, String> values = s.details().settings().partialResults().toTurnOff(members);
+        s.cluster().getSpec().nodePools().stream()
                 .flatMap(pool -> UserSettings.of(s.cluster(), pool).entries().stream())
-                .filter(entry -> entry.name().equals(key))
-                .map(UserSettings.Entry::text);
-        return running.stream().allMatch(Optional::isPresent)
-                || Stream.concat(inSpec, running.stream().flatMap(Optional::stream))
-                        .anyMatch(value -> !value.equals("false"));
+                .filter(entry ->
+                        values.containsKey(entry.name()) && !entry.text().equals("false"))
+                .forEach(entry -> values.remove(entry.name()));
+        return values;
     }
 }

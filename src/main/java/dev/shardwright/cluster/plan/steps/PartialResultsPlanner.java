@@ -5,7 +5,10 @@ import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
@@ -21,8 +24,9 @@ import dev.shardwright.cluster.plan.rules.PartialResultsRule;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,38 +51,44 @@ public final class PartialResultsPlanner {
         if (s.facts().isEmpty() || !PartialResultsRule.acceptsSettings(s)) {
             return Optional.empty();
         }
-        PartialResults actual = s.details().settings().partialResults();
-        Set<String> wanted = new HashSet<>(isNeeded(s, plans) ? PartialResultsRule.toTurnOff(s) : Set.of());
-        boolean areTransient = !actual.marked().isEmpty() && !actual.persistent();
+        HeldSettings settings = PartialResultsRule.settings(s);
+        Map<String, String> wanted = new HashMap<>(isNeeded(s, plans) ? PartialResultsRule.toTurnOff(s) : Map.of());
         if (!mayTurnOff) {
-            wanted.retainAll(actual.off());
-        } else if (areTransient && !wanted.isEmpty() && s.cluster().getSpec().hibernate()) {
-            // Transient settings would not outlast the hibernation.
-            return Optional.of(new ElasticsearchStep.KeepPartialResultsOff(Set.copyOf(wanted), actual.off()));
+            wanted.keySet().retainAll(settings.heldBy(Holder.RESTART).keySet());
         }
-        if (wanted.equals(actual.off()) && wanted.equals(actual.marked())) {
-            return Optional.empty();
-        }
-        Set<String> released = new HashSet<>(actual.off());
-        released.removeAll(wanted);
-        // Transient settings are preferred, because no snapshot has them.
-        boolean persistent = actual.marked().isEmpty() ? PartialResultsRule.mayLoseMaster(s) : actual.persistent();
-        return Optional.of(
-                new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted), Set.copyOf(released), persistent));
+        // Transient settings are preferred, because no snapshot has them. They would not outlast a hibernation.
+        Scope scope = mayTurnOff && s.cluster().getSpec().hibernate()
+                ? Scope.PERSISTENT
+                : settings.scopeOf(Holder.RESTART)
+                        .orElse(PartialResultsRule.mayLoseMaster(s) ? Scope.PERSISTENT : Scope.TRANSIENT);
+        SettingsUpdate update = settings.hold(Holder.RESTART, scope, wanted);
+        return update.changesNothing()
+                ? Optional.empty()
+                : Optional.of(new ElasticsearchStep.TurnOffPartialResults(Set.copyOf(wanted.keySet()), update));
     }
 
-    /** Whether the last reading has shown settings of the operator. */
+    /** Whether the last reading has shown a hold of a restart, or what a race with another holder has left. */
     public static boolean hasSettings(Observation seen) {
-        return seen.elasticsearch()
-                .known()
-                .flatMap(Known::details)
-                .filter(details -> !details.settings().partialResults().marked().isEmpty())
+        return settings(seen)
+                .filter(settings -> !settings.release(Holder.RESTART::equals).changesNothing())
                 .isPresent();
+    }
+
+    /** Where the last reading has shown a hold of a restart. */
+    private static Optional<Scope> scope(Observation seen) {
+        return settings(seen).flatMap(settings -> settings.scopeOf(Holder.RESTART));
+    }
+
+    /** The cluster settings of the last reading. */
+    public static Optional<HeldSettings> settings(Observation seen) {
+        return seen.elasticsearch().known().flatMap(Known::details).map(details -> details.settings()
+                .partialResults()
+                .settings());
     }
 
     /** When the settings may no longer be needed, although nothing else changes. */
     public static Stream<Instant> deadlines(Observation seen) {
-        if (!hasSettings(seen)) {
+        if (scope(seen).isEmpty()) {
             return Stream.empty();
         }
         return seen.pods().stream()
@@ -90,7 +100,7 @@ public final class PartialResultsPlanner {
     private static boolean isNeeded(PlanContext s, List<NodePlan> plans) {
         return ClusterHibernationRule.isAboutToBegin(s)
                 || plans.stream().anyMatch(plan -> stops(plan, s))
-                || (hasSettings(s.seen())
+                || (scope(s.seen()).isPresent()
                         && (s.nodes().stream().anyMatch(node -> isAwaited(node, s)) || opensShards(s)));
     }
 
@@ -112,8 +122,7 @@ public final class PartialResultsPlanner {
         State state = node.condition().state();
         boolean isBack = node.member().isPresent() && (state == State.Member || state == State.Unready);
         boolean matters = node.holdsShards()
-                || (node.isMasterEligible()
-                        && s.details().settings().partialResults().persistent());
+                || (node.isMasterEligible() && scope(s.seen()).equals(Optional.of(Scope.PERSISTENT)));
         if (isBack || !matters || !node.hasBeenMember() || node.is(Intent.Remove)) {
             return false;
         }

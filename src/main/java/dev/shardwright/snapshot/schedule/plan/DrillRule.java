@@ -35,8 +35,7 @@ public record DrillRule(RecordedTimes times, Optional<ScheduleChange> change) {
                         .map(drill -> handled.skipped(drill.name(), drill.due(), drill.message())))
                 .orElse(handled);
         TemporaryCluster cluster = TemporaryCluster.of(view);
-        boolean isOpen = cluster.isOpen()
-                || view.drills().stream().anyMatch(DrillRun::isInProgress);
+        boolean isOpen = cluster.isOpen() || view.drills().stream().anyMatch(DrillRun::isInProgress);
         Optional<Instant> retry =
                 isOpen ? Optional.empty() : cron.flatMap(c -> DrillRetryRule.next(view, times, c, now));
         DrillRule next = cron.flatMap(c -> times.due(c, now))

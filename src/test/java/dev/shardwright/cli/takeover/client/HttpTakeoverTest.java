@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.TestServer;
 import dev.shardwright.base.elasticsearch.answer.Reply;
+import dev.shardwright.base.elasticsearch.http.ClusterClient;
+import dev.shardwright.base.elasticsearch.http.Limits;
+import dev.shardwright.base.elasticsearch.settings.HttpPartialResults;
 import dev.shardwright.base.elasticsearch.target.Authentication;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.elasticsearch.target.Trust;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +20,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("the requests of a takeover")
 class HttpTakeoverTest {
     private TestServer server;
+    private Target target;
     private HttpTakeover api;
 
     @BeforeEach
     void connect() throws IOException {
         server = TestServer.plain();
-        api = new HttpTakeover(
-                new Target(List.of(server.endpoint("node")), false, new Authentication.None(), new Trust.Public(), ""));
+        target = new Target(List.of(server.endpoint("node")), false, new Authentication.None(), new Trust.Public(), "");
+        api = new HttpTakeover(target);
     }
 
     @AfterEach
@@ -60,6 +67,32 @@ class HttpTakeoverTest {
                   {"_id": "reserved-user-apm_system", "_source": {"password": "hash", "enabled": false}},
                   {"_id": "reserved-user-kibana", "_source": {"password": "", "enabled": true}}]}}""");
         assertThat(api.reservedUsers()).isEqualTo(Reply.answer(Map.of("kibana_system", "hash")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9.3.2  | {}                                               | 0 | search esql xpack
+            8.18.1 | {}                                               | 0 | search xpack
+            9.3.2  | {"search.default_allow_partial_results": "true"} | 0 | esql xpack
+            9.3.2  | {}                                               | 1 | search""")
+    @DisplayName(
+            "partial results are turned off as far as each node knows the settings, and its config leaves them open")
+    void partialResults(String version, String config, int silent, String expected) {
+        server.answers(200, """
+                {"_nodes": {"total": %d, "successful": 1, "failed": %d}, "nodes": {"a": {"version": "%s", "settings": %s}},
+                 "persistent": {}, "transient": {}, "defaults": {"search.default_allow_partial_results": "true",
+                   "esql.query.allow_partial_results": "true", "xpack.eql.default_allow_partial_results": "true"}}""".formatted(1 + silent, silent, version, config));
+        ClusterClient client = new ClusterClient(target, new Limits(Duration.ofSeconds(15), Duration.ofSeconds(60)));
+        try {
+            assertThat(HttpPartialResults.toTurnOff(client::ask)
+                            .asOptional()
+                            .orElseThrow()
+                            .keySet())
+                    .map(key -> key.substring(0, key.indexOf('.')))
+                    .containsExactlyInAnyOrder(expected.split(" ", -1));
+        } finally {
+            client.close();
+        }
     }
 
     @Test

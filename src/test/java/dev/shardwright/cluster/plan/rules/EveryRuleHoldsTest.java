@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns.Entry;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
@@ -213,7 +213,7 @@ class EveryRuleHoldsTest {
         cases.put(NodeRule.RemovalNotRegistered, new Case(removal().answers(Answer::shutdowns), "es-data-2"));
         Entry unfinished = new Entry("id-es-data-2", "restart", ShutdownRegistrations.RESTART, Fixtures.NOW, false);
         cases.put(NodeRule.ShutdownInProgress, new Case(restart().answers(a -> a.shutdowns(unfinished)), "es-data-2"));
-        PartialResults allowed = new PartialResults(Set.of(PartialResults.SEARCH), Set.of(), Set.of(), false);
+        PartialResults allowed = new PartialResults(PartialResults.NONE.settings(), Set.of(PartialResults.SEARCH));
         cases.put(
                 NodeRule.PartialResultsAllowed,
                 new Case(restart().answers(a -> a.partialResults(allowed)), "es-data-2"));

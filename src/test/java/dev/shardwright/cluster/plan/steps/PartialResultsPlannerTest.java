@@ -1,9 +1,8 @@
 package dev.shardwright.cluster.plan.steps;
 
-import static dev.shardwright.base.elasticsearch.search.PartialResults.EQL;
-import static dev.shardwright.base.elasticsearch.search.PartialResults.ESQL;
-import static dev.shardwright.base.elasticsearch.search.PartialResults.MARK;
-import static dev.shardwright.base.elasticsearch.search.PartialResults.SEARCH;
+import static dev.shardwright.base.elasticsearch.settings.PartialResults.EQL;
+import static dev.shardwright.base.elasticsearch.settings.PartialResults.ESQL;
+import static dev.shardwright.base.elasticsearch.settings.PartialResults.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -14,7 +13,8 @@ import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep.RegisterRestart;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchStep.TurnOffPartialResults;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.cluster.Answer;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
@@ -22,9 +22,12 @@ import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.plan.Planner;
 import dev.shardwright.cluster.plan.rules.NodeRule;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,10 +35,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PartialResultsPlannerTest {
     private static final String NODE = "es-data-2";
-    private static final ElasticsearchStep OFF = new TurnOffPartialResults(Set.of(SEARCH), Set.of(), false);
-    private static final ElasticsearchStep ON = new TurnOffPartialResults(Set.of(), Set.of(SEARCH), false);
-    private static final Map<String, String> OURS = Map.of(SEARCH, "false", MARK, SEARCH);
+    private static final String HOLD = "cluster.metadata.shardwright_restart";
+    private static final String RECEIPT = "cluster.metadata.shardwright.held.";
+    private static final ElasticsearchStep OFF = step(Set.of(SEARCH), Set.of(), false);
+    private static final ElasticsearchStep ON = step(Set.of(), Set.of(SEARCH), false);
+    private static final Map<String, String> OURS = Map.of(SEARCH, "false", RECEIPT + SEARCH, "false", HOLD, SEARCH);
     private static final Map<String, String> ALL = Map.of(SEARCH, "true", ESQL, "true", EQL, "true");
+
+    private static ElasticsearchStep step(Set<String> off, Set<String> released, boolean isPersistent) {
+        Map<String, Optional<String>> changes = changes(off, released);
+        return new TurnOffPartialResults(
+                off, isPersistent ? new SettingsUpdate(changes, Map.of()) : new SettingsUpdate(Map.of(), changes));
+    }
+
+    private static Map<String, Optional<String>> changes(Set<String> off, Set<String> released) {
+        Map<String, Optional<String>> changes = new HashMap<>();
+        for (String prefix : List.of("", RECEIPT)) {
+            off.forEach(key -> changes.put(prefix + key, Optional.of("false")));
+            released.forEach(key -> changes.put(prefix + key, Optional.empty()));
+        }
+        changes.put(HOLD, Optional.of(String.join(",", new TreeSet<>(off))).filter(list -> !list.isEmpty()));
+        return changes;
+    }
 
     private static Scene cluster(
             Map<String, String> persistent, Map<String, String> temporary, Map<String, String> defaults) {
@@ -159,7 +180,7 @@ class PartialResultsPlannerTest {
     void theyArePersistentIfARestartCanLeaveNoMaster(String pools) {
         Scene scene = withSettings(Scene.running(pools.split(";", -1)), Map.of(), Map.of(), Map.of(SEARCH, "true"));
         assertThat(scene.steps()).isEmpty();
-        assertThat(scene.changed().steps()).containsExactly(new TurnOffPartialResults(Set.of(SEARCH), Set.of(), true));
+        assertThat(scene.changed().steps()).containsExactly(step(Set.of(SEARCH), Set.of(), true));
     }
 
     @Test
@@ -173,18 +194,19 @@ class PartialResultsPlannerTest {
 
     @Test
     void persistentOnesAreRemovedAlsoIfASnapshotHasBroughtThem() {
-        assertThat(cluster(OURS, Map.of(), Map.of()).steps())
-                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(SEARCH), true));
+        assertThat(cluster(OURS, Map.of(), Map.of()).steps()).containsExactly(step(Set.of(), Set.of(SEARCH), true));
         assertThat(cluster(OURS, Map.of(), Map.of()).away(NODE).steps()).isEmpty();
-        assertThat(cluster(Map.of(SEARCH, "true", MARK, SEARCH), Map.of(), Map.of())
+        assertThat(cluster(Map.of(SEARCH, "true", HOLD, SEARCH), Map.of(), Map.of())
                         .steps())
                 .as("a value of the user stays")
-                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(), true));
+                .containsExactly(step(Set.of(), Set.of(), true));
     }
 
     @Test
     void aHibernationDuringARestartNeverAllowsPartialResults() {
-        ElasticsearchStep keep = new ElasticsearchStep.KeepPartialResultsOff(Set.of(SEARCH), Set.of(SEARCH));
+        ElasticsearchStep keep = new TurnOffPartialResults(
+                Set.of(SEARCH),
+                new SettingsUpdate(changes(Set.of(SEARCH), Set.of()), changes(Set.of(), Set.of(SEARCH))));
         Scene away = turnedOff().away(NODE).with("hibernate: true");
         assertThat(away.steps()).containsExactly(keep);
         assertThat(away.plan().pools()).allMatch(pool -> pool.replicas() > 0);
@@ -208,7 +230,7 @@ class PartialResultsPlannerTest {
     @Test
     void aHibernationWaitsForPersistentOnes() {
         Scene before = usual().with("hibernate: true");
-        assertThat(before.steps()).containsExactly(new TurnOffPartialResults(Set.of(SEARCH), Set.of(), true));
+        assertThat(before.steps()).containsExactly(step(Set.of(SEARCH), Set.of(), true));
         assertThat(before.plan().pools()).allMatch(pool -> pool.replicas() > 0);
 
         Scene after = cluster(OURS, Map.of(), Map.of()).with("hibernate: true");
@@ -278,23 +300,49 @@ class PartialResultsPlannerTest {
     void aValueThatTheUserSetsDuringARestartWinsToo() {
         assertThat(cluster(Map.of(SEARCH, "true"), OURS, Map.of()).away(NODE).steps())
                 .containsExactly(ON);
-        assertThat(cluster(Map.of(), Map.of(SEARCH, "true", MARK, SEARCH), Map.of())
+        assertThat(cluster(Map.of(), Map.of(SEARCH, "true", HOLD, SEARCH), Map.of())
                         .away(NODE)
                         .steps())
                 .as("only the mark is removed")
-                .containsExactly(new TurnOffPartialResults(Set.of(), Set.of(), false));
+                .containsExactly(step(Set.of(), Set.of(), false));
+    }
+
+    @Test
+    void aRestartJoinsASwapAndLeavesItsProtection() {
+        String swap = "cluster.metadata.shardwright_swap_Restore_a";
+        Map<String, String> held = new HashMap<>(Map.of(SEARCH, "false", RECEIPT + SEARCH, "false", swap, SEARCH));
+        assertThat(cluster(Map.of(), held, Map.of()).plan().nothingLeftBehind()).isTrue();
+        Scene begins = cluster(Map.of(), held, Map.of()).changed();
+        assertThat(begins.blockedBy(NODE)).contains(NodeRule.PartialResultsAllowed);
+        assertThat(begins.steps())
+                .containsExactly(new TurnOffPartialResults(
+                        Set.of(SEARCH), new SettingsUpdate(Map.of(), Map.of(HOLD, Optional.of(SEARCH)))));
+
+        held.put(HOLD, SEARCH);
+        assertThat(cluster(Map.of(), held, Map.of()).steps()).containsExactly(step(Set.of(), Set.of(), false));
+    }
+
+    @Test
+    void theSettingsAreReadUntilWhatTwoHoldersHaveLeftToEachOtherIsRemoved() {
+        Scene left = cluster(Map.of(), Map.of(SEARCH, "false", RECEIPT + SEARCH, "false"), Map.of());
+        assertThat(left.plan().nothingLeftBehind()).isFalse();
+        assertThat(left.steps())
+                .containsExactly(new TurnOffPartialResults(
+                        Set.of(),
+                        new SettingsUpdate(
+                                Map.of(), Map.of(SEARCH, Optional.empty(), RECEIPT + SEARCH, Optional.empty()))));
     }
 
     @Test
     void theQueryLanguagesFollowIfEachNodeKnowsTheirSettings() {
         assertThat(cluster(Map.of(), Map.of(), ALL).version("8.19.4", "8.19.21").steps())
-                .containsExactly(new TurnOffPartialResults(ALL.keySet(), Set.of(), false));
+                .containsExactly(step(ALL.keySet(), Set.of(), false));
         assertThat(cluster(Map.of(), Map.of(), ALL).version("8.15.1", "8.19.21").steps())
                 .containsExactly(OFF);
         assertThat(cluster(Map.of(ESQL, "true"), Map.of(), ALL)
                         .version("8.19.4", "8.19.21")
                         .steps())
-                .containsExactly(new TurnOffPartialResults(Set.of(SEARCH, EQL), Set.of(), false));
+                .containsExactly(step(Set.of(SEARCH, EQL), Set.of(), false));
     }
 
     @Test

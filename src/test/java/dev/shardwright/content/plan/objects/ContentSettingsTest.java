@@ -3,7 +3,8 @@ package dev.shardwright.content.plan.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.shardwright.base.elasticsearch.search.PartialResults;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.content.ContentWorld;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -116,7 +117,7 @@ class ContentSettingsTest {
     void theSettingOfARestartIsNotReportedBecauseItGivesWay() {
         ContentWorld world = new ContentWorld("clusterSettings: {" + PartialResults.SEARCH + ": true}");
         world.content.temporary.put(PartialResults.SEARCH, TextNode.valueOf("false"));
-        world.content.temporary.put(PartialResults.MARK, TextNode.valueOf(PartialResults.SEARCH));
+        world.content.temporary.put(Holder.RESTART.key(), TextNode.valueOf(PartialResults.SEARCH));
         assertThat(world.settle()).hasSize(1);
         assertThat(world.problems()).isEmpty();
     }
@@ -125,9 +126,17 @@ class ContentSettingsTest {
     void thePersistentSettingOfARestartHasNoOtherOwner() {
         ContentWorld world = new ContentWorld("clusterSettings: {" + PartialResults.SEARCH + ": true}");
         world.content.persistent.put(PartialResults.SEARCH, TextNode.valueOf("false"));
-        world.content.persistent.put(PartialResults.MARK, TextNode.valueOf(PartialResults.SEARCH));
+        world.content.persistent.put(Holder.RESTART.key(), TextNode.valueOf(PartialResults.SEARCH));
         assertThat(world.settle()).hasSize(1);
         assertThat(world.problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"_restart", "_swap_Restore_a", ".held.cluster.routing.allocation.enable", ".saved.a"})
+    void theKeysOfHoldsCannotBeDeclared(String key) {
+        ContentWorld world = new ContentWorld("clusterSettings: {cluster.metadata.shardwright" + key + ": none}");
+        assertThat(world.settle()).isEmpty();
+        assertThat(world.problems()).singleElement().asString().contains("Reserved");
     }
 
     @Test

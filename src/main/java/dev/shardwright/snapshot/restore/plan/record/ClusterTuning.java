@@ -36,8 +36,8 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
     public ClusterTuning onlyOfRecovery(RestoreSpec spec) {
         Map<String, String> own = new TreeMap<>(settings);
         own.entrySet()
-                .removeIf(setting -> !isRateOf(spec, setting)
-                        && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey()));
+                .removeIf(setting ->
+                        !isRateOf(spec, setting) && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey()));
         return new ClusterTuning(own, rate, false);
     }
 
@@ -60,7 +60,7 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
         return Optional.ofNullable(settings.get(RecoveryRate.SETTING));
     }
 
-    boolean changesNothing() {
+    public boolean changesNothing() {
         return settings.isEmpty();
     }
 

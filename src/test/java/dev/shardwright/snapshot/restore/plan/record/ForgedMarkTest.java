@@ -112,8 +112,10 @@ class ForgedMarkTest {
     void markOfARecoverySetsBackOnlyWhatAnAttemptSets() {
         begin("indices: []");
         Map<String, String> own = Map.of(
-                "indices.recovery.max_bytes_per_sec", RecoveryRate.UNLIMITED.text(),
-                "cluster.routing.allocation.node_concurrent_incoming_recoveries", "0");
+                "indices.recovery.max_bytes_per_sec",
+                RecoveryRate.UNLIMITED.text(),
+                "cluster.routing.allocation.node_concurrent_incoming_recoveries",
+                "0");
         ClusterTuning genuine = new ClusterTuning(own, "0", false);
         assertThat(genuine.with(Map.of("action.destructive_requires_name", "true"))
                         .onlyOfRecovery(world.resource.getSpec()))
