@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The changes of a plan for one alias. */
+/** The changes of a plan for one alias, which Elasticsearch gets in one request. */
 public record AliasRequest(String alias, List<ObjectChange> changes) {
     public AliasRequest {
         changes = changes.stream()
@@ -18,14 +18,17 @@ public record AliasRequest(String alias, List<ObjectChange> changes) {
                 .toList();
     }
 
-    /** The indices that take the alias or its writes from another one. They must be able to serve. */
+    /**
+     * The indices to which the alias, or the writing through it, moves from another index: products-v2, if the alias
+     * products leaves products-v1. Clients use them at once, so the request waits until their shards have started.
+     */
     public List<ObjectId> targets() {
-        boolean givesUpWrites = changes.stream()
+        boolean anIndexStopsWriting = changes.stream()
                 .anyMatch(change -> AliasDefinition.isReadOnly(put(change).body()));
         return changes.stream()
                 .filter(change -> put(change).changesOthers()
                         || (AliasDefinition.isWriteIndex(put(change).body())
-                                && (givesUpWrites || change.action() == ObjectChange.Action.Create)))
+                                && (anIndexStopsWriting || change.action() == ObjectChange.Action.Create)))
                 .map(ObjectChange::id)
                 .toList();
     }
@@ -49,6 +52,7 @@ public record AliasRequest(String alias, List<ObjectChange> changes) {
         return options;
     }
 
+    /** The indices that lose the alias. */
     public List<String> leaving() {
         return changes.stream()
                 .flatMap(change -> put(change).leaving().stream())

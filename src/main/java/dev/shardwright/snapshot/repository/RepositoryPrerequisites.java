@@ -6,13 +6,14 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.elasticsearch.repository.RepositorySecrets;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
+import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.cluster.recovery.plan.RepositoryAccess;
 import dev.shardwright.snapshot.repository.plan.Registration;
 import dev.shardwright.snapshot.repository.plan.RepositoryConflicts;
-import dev.shardwright.snapshot.repository.plan.RoleConflict;
+import dev.shardwright.snapshot.repository.plan.RepositorySpecCheck;
 import dev.shardwright.snapshot.repository.plan.WriteLocation;
-import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** What must be true before the operator sends requests about a repository to its cluster. */
@@ -20,17 +21,12 @@ record RepositoryPrerequisites(
         SnapshotRepository repository, RepositoryReferences references, RepositoryAccess access) {
     /** Throws a FailedException with the first problem. */
     void check() {
-        require(RepositoryReason.InvalidSpec, Registration.problem(repository));
-        Collection<SnapshotRepository> siblings = references.ofSameCluster(repository);
-        require(RepositoryReason.NameTaken, RepositoryConflicts.nameConflict(repository, siblings));
-        require(RepositoryReason.InvalidSpec, refusal(repository));
-        require(
-                RepositoryReason.RoleConflict,
-                RoleConflict.of(
-                        repository,
-                        siblings.stream()
-                                .filter(other -> refusal(other).isEmpty())
-                                .toList()));
+        List<ResourceFinding> problems = RepositorySpecCheck.problems(
+                repository, references.ofSameCluster(repository), references.identitySupport(repository));
+        if (!problems.isEmpty()) {
+            throw new FailedException(
+                    problems.getFirst().reason(), problems.getFirst().explanation());
+        }
         require(
                 RepositoryReason.SecretMissing,
                 RepositorySecrets.problem(
@@ -44,20 +40,17 @@ record RepositoryPrerequisites(
             throw new FailedException(reason, message);
         }
         if (!Registration.of(repository).isOfOthers()) {
-            WriteLocation.of(repository, references::credentials).ifPresent(this::requireOnly);
+            WriteLocation.of(repository, references::credentials).ifPresent(this::requireNoOtherWriter);
         }
     }
 
-    private Optional<String> refusal(SnapshotRepository any) {
-        return references.identitySupport(any).flatMap(support -> support.refusal(any));
-    }
-
-    /** The location of a repository that another client has registered is known only from the cluster. */
+    /** Checks a repository that Terraform, for example, has registered. Only the cluster knows where it writes. */
     void checkExisting(RepositoryInfo found) {
-        WriteLocation.registered(repository, found).ifPresent(this::requireOnly);
+        WriteLocation.registered(repository, found).ifPresent(this::requireNoOtherWriter);
     }
 
-    private void requireOnly(WriteLocation writer) {
+    /** Two clusters that write to s3://backups/search damage each other's snapshots. Several may read there. */
+    private void requireNoOtherWriter(WriteLocation writer) {
         if (access == RepositoryAccess.WRITER) {
             require(
                     RepositoryReason.SecondWriter,

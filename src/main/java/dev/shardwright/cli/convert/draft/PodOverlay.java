@@ -95,7 +95,7 @@ final class PodOverlay {
                 continue;
             }
             for (Field variable : container.get("env").items()) {
-                if (LiteralPasswords.in(variable.name(), variable.peek().path("value"))) {
+                if (LiteralPasswords.inSetting(variable.name(), variable.peek().path("value"))) {
                     variable.refuse("it has a password or a key, which is not printed. Put it into a Secret, and add"
                             + " the variable to podTemplate with valueFrom.secretKeyRef");
                 }

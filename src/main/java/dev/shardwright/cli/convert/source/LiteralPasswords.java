@@ -8,20 +8,29 @@ import java.util.stream.Collectors;
 public final class LiteralPasswords {
     private static final String WORD = "password|passwd|passphrase|pwd|secret|token|credentials?"
             + "|(api|access|secret|private|encryption|license)[_.-]?keys?";
-    private static final Pattern NAME = Pattern.compile(
+
+    /** The name of a setting or variable whose value is secret: ELASTIC_PASSWORD or secret_key, but not password_file. */
+    private static final Pattern SECRET_NAME = Pattern.compile(
             "(?i).*(" + WORD + "|(^|[_.-])(pass|pw)|_key|_auth|authorization)|.*password(?!.*(file|path|hashing)).*");
-    private static final Pattern INSIDE =
+
+    /** A password within any value: https://app:s3cret@search, or -Dtoken=s3cret. */
+    private static final Pattern IN_VALUE =
             Pattern.compile("(?i)://[^/@\\s:]*+:(?![$])[^/@\\s]++@|(" + WORD + ")\"?\\s*+[=:]\\s*+[\"']?+(?![$/])\\S");
-    private static final Pattern REFERENCE = Pattern.compile("(?i)|true|false|[$][({][\\w.]+[)}]");
-    private static final Pattern FILE = Pattern.compile("/[\\w./-]+[.](json|pem|key)");
+
+    /** A value that is no password, whatever its name: nothing, true, ${ES_PASSWORD} or /etc/gcs/key.json. */
+    private static final Pattern HARMLESS =
+            Pattern.compile("(?i)|true|false|[$][({][\\w.]+[)}]|(?-i:/[\\w./-]+[.](json|pem|key))");
 
     /**
-     * The start of a literal value, which is not a variable, a path, the output of a command, or a placeholder of
-     * another tool.
+     * The first character of a literal value, such as s3cret. Not that of $PASSWORD, /run/password, `cat file`, or a
+     * placeholder of another tool, such as {{ .password }}.
      */
     private static final String LITERAL = "[\"']?+(?!ENC\\[)[^\\s$/`%{(<\"'\\\\]";
 
-    /** Only certain forms count as a password, because a script has these words also in its messages. */
+    /**
+     * The four forms that count in a script, whose messages can have the word password too: https://app:s3cret@search,
+     * curl -u app:s3cret, password=s3cret, and echo s3cret | elasticsearch-keystore add.
+     */
     private static final Pattern IN_SCRIPT = Pattern.compile("(?i)://[^/@\\s:]*+:(?=[^/@\\s]++@)" + LITERAL
             + "|\\s(-u|--user)[ =]*+[\"']?+(?!\\d)[\\w.-]++:" + LITERAL
             + "|(password|passwd|api[_.-]?key)(=|\"\\s*+:\\s*+(?=\"))" + LITERAL
@@ -29,9 +38,9 @@ public final class LiteralPasswords {
 
     private LiteralPasswords() {}
 
-    /** For a command line, a hook, a probe or an annotation. */
+    /** Whether a command line, a hook, a probe or an annotation has a password. */
     public static boolean inScript(String name, JsonNode value) {
-        // A longer name, as in the annotations of Vault, says where a password is.
+        // example.com/password has one. vault.hashicorp.com/agent-inject-secret-password only says where one is.
         String prefix = name.matches("(.*[./])?password") ? "password=" : " ";
         return IN_SCRIPT.matcher(prefix + words(value)).find();
     }
@@ -42,17 +51,16 @@ public final class LiteralPasswords {
                 : value.asText("");
     }
 
-    public static boolean in(String name, JsonNode value) {
+    /** Whether a setting or a variable has a password. */
+    public static boolean inSetting(String name, JsonNode value) {
         if (value.isObject()) {
-            return value.propertyStream().anyMatch(field -> in(field.getKey(), field.getValue()));
+            return value.propertyStream().anyMatch(field -> inSetting(field.getKey(), field.getValue()));
         }
         if (value.isArray()) {
-            return value.valueStream().anyMatch(item -> in(name, item));
+            return value.valueStream().anyMatch(item -> inSetting(name, item));
         }
         String text = value.asText("");
-        return (NAME.matcher(name).matches()
-                        && !REFERENCE.matcher(text).matches()
-                        && !FILE.matcher(text).matches())
-                || INSIDE.matcher(text).find();
+        return (SECRET_NAME.matcher(name).matches() && !HARMLESS.matcher(text).matches())
+                || IN_VALUE.matcher(text).find();
     }
 }

@@ -92,7 +92,7 @@ public final class Settings {
     }
 
     private static Optional<String> problem(Setting setting) {
-        if (LiteralPasswords.in(setting.name(), setting.value())) {
+        if (LiteralPasswords.inSetting(setting.name(), setting.value())) {
             return Optional.of("it has a password or a key, which is not printed. Put the setting into a Secret of"
                     + " secureSettings");
         }

@@ -3,14 +3,17 @@ package dev.shardwright.cli.preview.check;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HasCluster;
+import dev.shardwright.api.Reason;
 import dev.shardwright.api.RepositoryRef;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
+import dev.shardwright.api.lifecycle.LifecycleReason;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.api.snapshot.ScheduleReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotSchedule;
@@ -22,12 +25,12 @@ import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.Resources;
 import dev.shardwright.cli.validation.ContentSpecCheck;
 import dev.shardwright.cli.validation.KibanaSpecCheck;
-import dev.shardwright.cli.validation.LifecycleSpecCheck;
-import dev.shardwright.cli.validation.RepositorySpecCheck;
-import dev.shardwright.cli.validation.ScheduleSpecCheck;
-import dev.shardwright.cli.validation.UserSpecCheck;
+import dev.shardwright.lifecycle.plan.ParsedSpec;
 import dev.shardwright.migration.MigrationSpecCheck;
+import dev.shardwright.snapshot.repository.plan.RepositorySpecCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSpecCheck;
+import dev.shardwright.snapshot.schedule.plan.ParsedSchedule;
+import dev.shardwright.user.plan.AdmissionRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Asks the code of each kind for the problems of a spec. The baseline does that for the pods of an ElasticCluster and of a
@@ -86,10 +90,12 @@ record SpecChecks(Resources resources, Supplier<Optional<HasMetadata>> earlier) 
     private List<ResourceFinding> ofKind(HasMetadata resource) {
         return switch (resource) {
             case SnapshotRepository repository -> repository(repository);
-            case SnapshotSchedule schedule -> ScheduleSpecCheck.problems(schedule.getSpec());
+            case SnapshotSchedule schedule ->
+                stalled(ScheduleReason.InvalidSchedule, ParsedSchedule.of(schedule.getSpec()).problems().stream());
             case Restore restore -> restore(restore);
             case Migration migration -> invalid(MigrationSpecCheck.problem(migration));
-            case IndexLifecycle lifecycle -> LifecycleSpecCheck.problems(lifecycle.getSpec());
+            case IndexLifecycle lifecycle ->
+                stalled(LifecycleReason.InvalidSpec, ParsedSpec.of(lifecycle.getSpec()).problems().stream());
             case ClusterContent content -> content(content);
             case Kibana kibana ->
                 KibanaSpecCheck.ofExternalLogin(kibana, name -> resources.secret(kibana, name)).stream()
@@ -141,11 +147,15 @@ record SpecChecks(Resources resources, Supplier<Optional<HasMetadata>> earlier) 
                         ElasticCluster.class,
                         user.clusterNamespace(),
                         user.getSpec().clusterRef().name());
-        return UserSpecCheck.problem(user, cluster).stream().toList();
+        return (cluster.isPresent() ? AdmissionRule.refusal(cluster.get(), user) : AdmissionRule.invalid(user))
+                .stream().toList();
     }
 
     private static List<ResourceFinding> invalid(Optional<String> problem) {
-        return problem.map(message -> ResourceFinding.stalled(RestoreReason.InvalidSpec, message)).stream()
-                .toList();
+        return stalled(RestoreReason.InvalidSpec, problem.stream());
+    }
+
+    private static List<ResourceFinding> stalled(Reason reason, Stream<String> problems) {
+        return problems.map(message -> ResourceFinding.stalled(reason, message)).toList();
     }
 }

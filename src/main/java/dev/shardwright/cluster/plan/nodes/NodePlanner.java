@@ -48,7 +48,7 @@ public final class NodePlanner {
         NodePlanner planner = new NodePlanner(context, off);
         Map<String, NodePlan> plans = new HashMap<>();
         context.nodes().stream().sorted(order(context)).forEach(node -> plans.put(node.name(), planner.plan(node)));
-        Map<String, ReadyTime> times = MinReadyRule.times(context);
+        Map<String, ReadyTime> times = MinReadyRule.readyTimesOfChangedNodes(context);
         return context.nodes().stream()
                 .map(n -> plans.get(n.name()).withTimeIn(times))
                 .toList();

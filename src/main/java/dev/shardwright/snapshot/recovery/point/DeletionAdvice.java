@@ -17,30 +17,28 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The command that restores the indices and data streams that have lost most of their data.
- *
- * @param fuller the snapshot before the deletion
- * @param after the snapshot after it
+ * The command that restores the indices and data streams that have lost most of their data between two snapshots. If
+ * orders has a million documents in nightly-0301 and ten in nightly-0302, it replaces orders from nightly-0301.
  */
-record DeletionAdvice(SnapshotRepository repository, CatalogEntry fuller, CatalogEntry after) {
+record DeletionAdvice(SnapshotRepository repository, CatalogEntry before, CatalogEntry after) {
     /** The most names in the command. A longer list would not fit into a message. */
-    private static final int NAMED = 10;
+    private static final int MOST_NAMED = 10;
 
     /** The most indices and data streams that are compared. Each comparison reads all counts of both snapshots. */
-    private static final int COMPARED = 50;
+    private static final int MOST_COMPARED = 50;
 
     /** The command; empty if the data was deleted in another cluster, whose repository this one only reads. */
     Optional<Remedy> command() {
         if (repository.getSpec().readOnly()) {
             return Optional.empty();
         }
-        return RestoreCommand.from(repository, fuller.name()).map(this::choose);
+        return RestoreCommand.from(repository, before.name()).map(this::choose);
     }
 
     private Remedy choose(RestoreCommand command) {
         try {
-            List<String> lost = lost();
-            if (lost.isEmpty() || lost.size() > NAMED) {
+            List<String> lost = namesWithLostData();
+            if (lost.isEmpty() || lost.size() > MOST_NAMED) {
                 return command.copyOfAll();
             }
             // A data stream cannot be replaced.
@@ -53,17 +51,18 @@ record DeletionAdvice(SnapshotRepository repository, CatalogEntry fuller, Catalo
         }
     }
 
-    private List<String> lost() {
-        Map<String, List<String>> earlier = indicesByName(fuller);
+    private List<String> namesWithLostData() {
+        Map<String, List<String>> earlier = indicesByName(before);
         Map<String, List<String>> later = indicesByName(after);
+        // The index logs-7 is not lost if ILM has renamed it to shrink-abcd-logs-7.
         after.successors().forEach((index, names) -> names.forEach(name -> later.putIfAbsent(name, List.of(index))));
         Comparator<String> byLostBytes = Comparator.comparingLong(
-                name -> bytes(fuller, earlier.get(name)) - bytes(after, later.getOrDefault(name, List.of())));
+                name -> bytes(before, earlier.get(name)) - bytes(after, later.getOrDefault(name, List.of())));
         return earlier.keySet().stream()
                 .sorted(byLostBytes.reversed())
-                .limit(COMPARED)
+                .limit(MOST_COMPARED)
                 .filter(name -> Amounts.isDrop(
-                        amount(fuller, earlier.get(name)), amount(after, later.getOrDefault(name, List.of()))))
+                        amount(before, earlier.get(name)), amount(after, later.getOrDefault(name, List.of()))))
                 .sorted()
                 .toList();
     }

@@ -1,12 +1,9 @@
-package dev.shardwright.cli.validation;
+package dev.shardwright.snapshot.repository.plan;
 
 import dev.shardwright.api.snapshot.RepositoryReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.connection.directory.IdentitySupport;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
-import dev.shardwright.snapshot.repository.plan.Registration;
-import dev.shardwright.snapshot.repository.plan.RepositoryConflicts;
-import dev.shardwright.snapshot.repository.plan.RoleConflict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
