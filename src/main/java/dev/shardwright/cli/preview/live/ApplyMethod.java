@@ -56,7 +56,7 @@ record ApplyMethod(Optional<String> manager, JsonNode written) {
     }
 
     /** Parses a JSON object; empty if the text is none. */
-    static Optional<ObjectNode> object(String text) {
+    private static Optional<ObjectNode> object(String text) {
         return Json.parse(text).orElse(null) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
     }
 

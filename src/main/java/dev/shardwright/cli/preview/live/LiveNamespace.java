@@ -2,6 +2,7 @@ package dev.shardwright.cli.preview.live;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.cli.kubeconfig.JsonRequests;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.ResourceId;
 import dev.shardwright.cli.preview.ResourceReport.Change;
@@ -43,8 +44,8 @@ final class LiveNamespace {
                 new NamespaceObjects(api, name),
                 api);
         for (Manifest manifest : manifests.stream().filter(Manifest::isOurs).toList()) {
-            ApiServer.Resources kind =
-                    ApiServer.Resources.of(Kinds.type(manifest.id().kind()).orElseThrow(), name);
+            JsonRequests.Resources kind =
+                    JsonRequests.Resources.of(Kinds.type(manifest.id().kind()).orElseThrow(), name);
             runs.put(manifest.id(), DryRun.of(manifest, kind, api, isNew));
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.cache.Children;
+import dev.shardwright.cli.kubeconfig.JsonRequests;
 import dev.shardwright.cluster.observation.watches.ChildCaches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ final class NamespaceObjects implements Children {
 
     Optional<ObjectNode> json(Class<? extends HasMetadata> kind, String name) {
         return named.computeIfAbsent(
-                List.of(kind, name), unread -> api.get(ApiServer.Resources.of(kind, namespace), name));
+                List.of(kind, name), unread -> api.get(JsonRequests.Resources.of(kind, namespace), name));
     }
 
     @Override

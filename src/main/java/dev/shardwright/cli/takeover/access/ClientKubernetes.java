@@ -2,43 +2,39 @@ package dev.shardwright.cli.takeover.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.util.Json;
+import dev.shardwright.cli.kubeconfig.JsonRequests;
+import dev.shardwright.cli.kubeconfig.JsonRequests.Resources;
 import dev.shardwright.cli.takeover.objects.Edits;
 import dev.shardwright.cli.takeover.objects.HelmReleases;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
 import dev.shardwright.cli.takeover.objects.ObjectJson;
-import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ListOptions;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
-import io.fabric8.kubernetes.client.dsl.Listable;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
-import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The API server of a kubeconfig. */
 public final class ClientKubernetes implements Kubernetes {
-    private final KubernetesClient client;
+    private final JsonRequests requests;
     private final String namespace;
 
     public ClientKubernetes(KubernetesClient client, String namespace) {
-        this.client = client;
+        requests = new JsonRequests(
+                client, Duration.ofMillis(client.getConfiguration().getRequestTimeout()));
         this.namespace = namespace;
     }
 
@@ -49,20 +45,18 @@ public final class ClientKubernetes implements Kubernetes {
 
     @Override
     public <T extends HasMetadata> List<T> list(Kind<T> kind) {
-        return list(kind, documents(kind));
+        return list(kind, resources(kind));
     }
 
-    private <T extends HasMetadata> List<T> list(Kind<T> kind, Listable<GenericKubernetesResourceList> place) {
-        ListOptions options = new ListOptionsBuilder()
-                .withFieldSelector(kind == Kind.SECRET ? "type!=helm.sh/release.v1" : null)
-                .build();
+    private <T extends HasMetadata> List<T> list(Kind<T> kind, Resources place) {
+        String fields = kind == Kind.SECRET ? "type!=helm.sh/release.v1" : "";
         try {
-            return call(() -> place.list(options)).getItems().stream()
-                    .map(document -> kind.read(Json.tree(document)))
+            return call(() -> requests.list(place, "", fields)).stream()
+                    .map(kind::read)
                     .toList();
         } catch (KubernetesFailure e) {
             // RBAC refuses a request before the server looks for the kind.
-            if (e.isNotFound() || (e.isForbidden() && !isInstalled(kind))) {
+            if (e.isForbidden() && !isInstalled(place)) {
                 return List.of();
             }
             throw e;
@@ -71,13 +65,13 @@ public final class ClientKubernetes implements Kubernetes {
 
     @Override
     public Kubernetes in(String other) {
-        return new ClientKubernetes(client, other);
+        return new ClientKubernetes(requests.client(), other);
     }
 
     @Override
     public <T extends HasMetadata> Optional<List<T>> listEverywhere(Kind<T> kind) {
         try {
-            return Optional.of(list(kind, ofKind(kind).inAnyNamespace()));
+            return Optional.of(list(kind, new Resources(kind.apiVersion(), kind.plural(), "")));
         } catch (KubernetesFailure e) {
             if (e.isForbidden()) {
                 return Optional.empty();
@@ -86,32 +80,25 @@ public final class ClientKubernetes implements Kubernetes {
         }
     }
 
-    private boolean isInstalled(Kind<?> kind) {
-        APIResourceList served = call(() -> client.getApiResources(kind.apiVersion()));
-        return served != null
-                && served.getResources().stream()
-                        .anyMatch(resource -> resource.getName().equals(kind.plural()));
+    private boolean isInstalled(Resources kind) {
+        return call(() -> requests.get(kind.groupPath()))
+                .filter(group ->
+                        group.path("resources").findValuesAsText("name").contains(kind.plural()))
+                .isPresent();
     }
 
     @Override
     public List<Secret> helmRecords(String release) {
-        return call(() -> client.secrets()
-                        .inNamespace(namespace)
-                        .withLabels(HelmReleases.labels(release))
-                        .list())
-                .getItems();
+        String labels = HelmReleases.labels(release).entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .collect(Collectors.joining(","));
+        return call(() -> objects(Secret.class, namespace, labels, ""));
     }
 
     @Override
     public Optional<String> lastWarning(HasMetadata object) {
         try {
-            return client
-                    .v1()
-                    .events()
-                    .inNamespace(namespace)
-                    .withFields(Map.of("involvedObject.uid", Metadata.uid(object), "type", "Warning"))
-                    .list()
-                    .getItems()
+            return objects(Event.class, namespace, "", "type=Warning,involvedObject.uid=" + Metadata.uid(object))
                     .stream()
                     .max(Comparator.comparing(ClientKubernetes::time))
                     .map(event -> event.getReason() + ", " + event.getMessage());
@@ -127,39 +114,46 @@ public final class ClientKubernetes implements Kubernetes {
 
     @Override
     public <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name) {
-        return Optional.ofNullable(call(() -> documents(kind).withName(name).get()))
-                .map(document -> kind.read(Json.tree(document)));
+        return call(() -> requests.get(resources(kind).path(name))).map(kind::read);
     }
 
     @Override
     public void write(HasMetadata object) {
-        Kind<?> kind = Kind.of(object);
         if (Metadata.version(object).isEmpty()) {
-            call(() -> document(kind, Json.tree(object)).create());
+            create(object, "");
             return;
         }
-        GenericKubernetesResource stored =
-                call(() -> documents(kind).withName(Metadata.name(object)).get());
-        if (stored == null || !Metadata.version(stored).equals(Metadata.version(object))) {
-            throw KubernetesFailure.outdated(object);
-        }
-        call(() -> document(kind, Edits.applied(Json.tree(stored), object)).update());
+        JsonNode stored = call(() -> requests.get(path(object)))
+                .filter(found -> found.at("/metadata/resourceVersion").asText().equals(Metadata.version(object)))
+                .orElseThrow(() -> KubernetesFailure.outdated(object));
+        send("PUT", path(object), Edits.applied(stored, object));
     }
 
     @Override
     public void tryCreate(HasMetadata object) {
-        call(() -> document(Kind.of(object), Json.tree(object))
-                .dryRun()
-                .fieldValidation(Validation.STRICT)
-                .create());
+        create(object, "?dryRun=All&fieldValidation=Strict");
+    }
+
+    private void create(HasMetadata object, String query) {
+        JsonNode document = Json.tree(object);
+        // The path decides the namespace, whichever a manifest names.
+        document.withObject("/metadata").remove("namespace");
+        send("POST", resources(Kind.of(object)).path() + query, document);
     }
 
     @Override
     public void delete(HasMetadata object) {
-        call(() -> documents(Kind.of(object))
-                .withName(Metadata.name(object))
-                .lockResourceVersion(Metadata.version(object))
-                .delete());
+        DeleteOptions options = new DeleteOptionsBuilder()
+                .withNewPreconditions(Metadata.version(object), null)
+                .withPropagationPolicy("Background")
+                .build();
+        try {
+            send("DELETE", path(object), Json.tree(options));
+        } catch (KubernetesFailure e) {
+            if (!e.isNotFound()) {
+                throw e;
+            }
+        }
     }
 
     @Override
@@ -171,67 +165,52 @@ public final class ClientKubernetes implements Kubernetes {
                 .withGroup(kind.group())
                 .withResource(kind.plural())
                 .withSubresource(subresource)
-                .withNamespace(kind.isNamespaced() ? namespace : "")
+                .withNamespace(resources(kind).namespace())
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        return call(() -> client.authorization().v1().selfSubjectAccessReview().create(review))
-                .getStatus()
-                .getAllowed();
+        return send("POST", Resources.of(SelfSubjectAccessReview.class, "").path(), Json.tree(review))
+                .at("/status/allowed")
+                .asBoolean();
     }
 
     @Override
     public Optional<Boolean> hasOperator() {
         try {
-            return Optional.of(
-                    client
-                            .leases()
-                            .inAnyNamespace()
-                            .withField("metadata.name", "shardwright-operator")
-                            .list()
-                            .getItems()
-                            .stream()
-                            .map(lease -> lease.getSpec().getHolderIdentity())
-                            .anyMatch(holder -> holder != null && !holder.isEmpty()));
+            return Optional.of(objects(Lease.class, "", "", "metadata.name=shardwright-operator").stream()
+                    .map(lease -> lease.getSpec().getHolderIdentity())
+                    .anyMatch(holder -> holder != null && !holder.isEmpty()));
         } catch (KubernetesClientException e) {
             return Optional.empty();
         }
     }
 
-    private Resource<GenericKubernetesResource> document(Kind<?> kind, JsonNode json) {
-        return documents(kind).resource(ObjectJson.asWritten(json));
+    private <T extends HasMetadata> List<T> objects(Class<T> type, String place, String labels, String fields) {
+        return requests.list(Resources.of(type, place), labels, fields).stream()
+                .map(document -> ObjectJson.toObject(document, type))
+                .toList();
     }
 
-    /** The client transfers whole documents, because {@link Edits} needs what a typed object leaves out. */
-    private NonNamespaceOperation<
-                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-            documents(Kind<?> kind) {
-        return kind.isNamespaced() ? ofKind(kind).inNamespace(namespace) : ofKind(kind);
+    private Resources resources(Kind<?> kind) {
+        return new Resources(kind.apiVersion(), kind.plural(), kind.isNamespaced() ? namespace : "");
     }
 
-    private MixedOperation<
-                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-            ofKind(Kind<?> kind) {
-        return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
-                .withGroup(kind.group())
-                .withVersion(kind.version())
-                .withKind(kind.toString())
-                .withPlural(kind.plural())
-                .withNamespaced(kind.isNamespaced())
-                .build());
+    private String path(HasMetadata object) {
+        if (Metadata.name(object).isEmpty()) {
+            throw new IllegalArgumentException("without a name, the path would be that of all objects of the kind");
+        }
+        return resources(Kind.of(object)).path(Metadata.name(object));
     }
 
-    private <T> T call(Supplier<T> request) {
+    private JsonNode send(String method, String path, JsonNode body) {
+        return call(() -> requests.send(method, path, JsonRequests.JSON, body));
+    }
+
+    private static <T> T call(Supplier<T> request) {
         try {
             return request.get();
         } catch (KubernetesClientException e) {
-            throw new KubernetesFailure(
-                    e.getCode(),
-                    e.getStatus() != null
-                            ? e.getStatus().getMessage()
-                            : "no answer from " + client.getMasterUrl() + ": "
-                                    + Objects.requireNonNullElse(e.getCause(), e)
-                                            .getMessage());
+            throw new KubernetesFailure(e.getCode(), e.getStatus().getMessage());
         }
     }
 }
