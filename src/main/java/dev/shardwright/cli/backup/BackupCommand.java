@@ -1,19 +1,19 @@
 package dev.shardwright.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.cli.change.DryRunValue;
 import dev.shardwright.cli.change.ResultWait;
 import dev.shardwright.cli.kubectl.KubectlCommand;
-import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.terminal.Age;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Computer;
+import dev.shardwright.cli.terminal.Printable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +32,6 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {"  kubectl shardwright backup search", "  kubectl shardwright backup search --schedule nightly"})
 public final class BackupCommand extends KubectlCommand {
-    private static final String REPOSITORY_OF_SCHEDULE = "/spec/template/spec/repositoryRef/name";
-
     @Option(
             names = "--schedule",
             paramLabel = "SCHEDULE",
@@ -68,19 +66,22 @@ public final class BackupCommand extends KubectlCommand {
                     + " is read-only, because another cluster may write to it. Create a SnapshotRepository with a place of its own:"
                     + " docs/backups.md#set-up-a-nightly-backup");
         }
-        Optional<JsonNode> schedule = schedule(cluster, writable);
+        Optional<StoredResource> schedule = schedule(cluster, writable);
         if (schedule.isEmpty() && writable.size() > 1) {
             throw new CommandFailure(name + " has no SnapshotSchedule, and several SnapshotRepositories."
                     + choice(name, "--repository", writable));
         }
-        String repository =
-                schedule.map(found -> found.at(REPOSITORY_OF_SCHEDULE).asText()).orElse(writable.getFirst());
+        String repository = schedule.map(StoredResource::repositoryName).orElse(writable.getFirst());
         NewResource snapshot = schedule.map(this::asARun).orElseGet(() -> ofWholeCluster(name, repository));
         if (isDryRun) {
             snapshot.validate();
             snapshot.print();
         } else {
-            take(snapshot, cluster, repository, schedule.map(KubectlJson::name).orElse(""));
+            take(
+                    snapshot,
+                    cluster,
+                    repository,
+                    schedule.map(found -> found.id().name()).orElse(""));
         }
         return 0;
     }
@@ -97,8 +98,8 @@ public final class BackupCommand extends KubectlCommand {
                 + " stays, and the operator continues it when the cause is corrected. To delete it: "
                 + kubectl.plainAdvised("delete", "essnap", id.name());
         new ResultWait(kubectl, id, remains).until(this::isComplete, BackupCommand::progress, Optional.empty());
-        if (!List.of("", repository).contains(cluster.text("/spec/restoreFrom/repositoryRef/name"))
-                || !List.of("", schedule).contains(cluster.text("/spec/restoreFrom/schedule"))) {
+        if (!List.of("", repository).contains(cluster.repositoryName())
+                || !List.of("", schedule).contains(scheduleOfRecovery(cluster))) {
             computer.print("A recovery does not take this snapshot, because spec.restoreFrom of " + cluster.id()
                     + " names another repository or schedule.");
         }
@@ -118,15 +119,15 @@ public final class BackupCommand extends KubectlCommand {
      * Chooses the schedule that the backup follows: the one in --schedule or in spec.restoreFrom, or else the only one.
      * Empty if none writes to these repositories. Fails if the user must choose.
      */
-    private Optional<JsonNode> schedule(StoredResource cluster, List<String> writable) {
+    private Optional<StoredResource> schedule(StoredResource cluster, List<String> writable) {
         String name = cluster.id().name();
-        List<JsonNode> schedules = kubectl.get(OwnKind.SnapshotSchedule.type()).items().stream()
-                .filter(schedule ->
-                        writable.contains(schedule.at(REPOSITORY_OF_SCHEDULE).asText()))
-                .toList();
-        List<String> names = schedules.stream().map(KubectlJson::name).toList();
-        int wanted =
-                names.indexOf(Objects.requireNonNullElse(wantedSchedule, cluster.text("/spec/restoreFrom/schedule")));
+        List<StoredResource> schedules =
+                kubectl.get(OwnKind.SnapshotSchedule.type()).resources(OwnKind.SnapshotSchedule).stream()
+                        .filter(schedule -> writable.contains(schedule.repositoryName()))
+                        .toList();
+        List<String> names =
+                schedules.stream().map(schedule -> schedule.id().name()).toList();
+        int wanted = names.indexOf(Objects.requireNonNullElse(wantedSchedule, scheduleOfRecovery(cluster)));
         if (wanted >= 0) {
             return Optional.of(schedules.get(wanted));
         }
@@ -139,6 +140,10 @@ public final class BackupCommand extends KubectlCommand {
             throw new CommandFailure(name + " has several SnapshotSchedules." + choice(name, "--schedule", names));
         }
         return schedules.stream().findFirst();
+    }
+
+    private static String scheduleOfRecovery(StoredResource cluster) {
+        return cluster.restoreFrom().map(RestoreFrom::schedule).orElse("");
     }
 
     private String choice(String cluster, String option, List<String> values) {
@@ -161,11 +166,11 @@ public final class BackupCommand extends KubectlCommand {
      * where a recovery or a Restore asks for that schedule. It lacks the label of a run, so retention leaves it alone,
      * and some backups in a row do not push the older ones out.
      */
-    private NewResource asARun(JsonNode schedule) {
-        ObjectNode template = schedule.at("/spec/template").deepCopy();
+    private NewResource asARun(StoredResource schedule) {
+        // It is copied as JSON, to keep the fields that only a newer operator knows.
+        ObjectNode template = schedule.json().at("/spec/template").deepCopy();
         // The runs of the schedule have the names with a full minute.
-        String name =
-                KubectlJson.name(schedule) + "-" + Age.stamp(Instant.now()).replaceFirst("00$", "01");
+        String name = schedule.id().name() + "-" + Age.stamp(Instant.now()).replaceFirst("00$", "01");
         ObjectNode spec = template.withObjectProperty("spec");
         // A run does not get this policy either: with it, deleting the namespace would delete the backup.
         if (spec.path("deletionPolicy").asText().equals("Delete")) {
@@ -186,7 +191,7 @@ public final class BackupCommand extends KubectlCommand {
         }
         if (snapshot.isTrue("Succeeded")) {
             computer.print("Complete: " + snapshot.message("Succeeded") + "\nIts name in the repository is "
-                    + snapshot.text("/status/snapshot") + ".");
+                    + Printable.message(snapshot.status(SnapshotStatus.class).snapshot()) + ".");
         }
         return snapshot.isTrue("Succeeded");
     }

@@ -1,17 +1,16 @@
 package dev.shardwright.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cli.kubectl.KubectlCall;
-import dev.shardwright.cli.kubectl.KubectlJson;
+import dev.shardwright.cli.kubectl.OwnKind;
+import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.terminal.CommandFailure;
 import java.util.List;
 
 /** The SnapshotRepositories of a cluster. There is at least one. */
-public record ClusterRepositories(String cluster, List<JsonNode> all) {
+public record ClusterRepositories(String cluster, List<StoredResource> all) {
     public static ClusterRepositories of(String cluster, KubectlCall list) {
-        List<JsonNode> own = list.items().stream()
-                .filter(repository ->
-                        repository.at("/spec/clusterRef/name").asText().equals(cluster))
+        List<StoredResource> own = list.resources(OwnKind.SnapshotRepository).stream()
+                .filter(repository -> repository.clusterName().equals(cluster))
                 .toList();
         if (own.isEmpty()) {
             throw new CommandFailure(
@@ -22,7 +21,7 @@ public record ClusterRepositories(String cluster, List<JsonNode> all) {
     }
 
     public List<String> names() {
-        return all.stream().map(KubectlJson::name).toList();
+        return all.stream().map(repository -> repository.id().name()).toList();
     }
 
     /** Only the one that the user has named; all for null. */
@@ -39,8 +38,8 @@ public record ClusterRepositories(String cluster, List<JsonNode> all) {
 
     List<String> writable() {
         return all.stream()
-                .filter(repository -> !repository.at("/spec/readOnly").asBoolean())
-                .map(KubectlJson::name)
+                .filter(repository -> !repository.isReadOnlyRepository())
+                .map(repository -> repository.id().name())
                 .toList();
     }
 }

@@ -1,12 +1,15 @@
 package dev.shardwright.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.Doubt;
+import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.cli.connection.ForwardedCluster;
 import dev.shardwright.cli.kubectl.KubectlCommand;
 import dev.shardwright.cli.kubectl.KubectlFailure;
-import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -95,9 +99,10 @@ public final class SnapshotsCommand extends KubectlCommand {
 
     private void list(String name) {
         StoredResource repository = kubectl.read(workOn(OwnKind.SnapshotRepository.named(name)));
-        String path =
-                "/_snapshot/" + UrlText.of(repository.json().at("/spec/name").asText(name)) + "/_all";
-        String clusterName = repository.text("/spec/clusterRef/name");
+        String path = "/_snapshot/"
+                + UrlText.of(Objects.toString(
+                        repository.spec(SnapshotRepositorySpec.class).name(), name)) + "/_all";
+        String clusterName = repository.clusterName();
         if (clusterName.isEmpty()) {
             throw new CommandFailure(name + " belongs to an external cluster. Ask that cluster: GET " + path);
         }
@@ -117,21 +122,20 @@ public final class SnapshotsCommand extends KubectlCommand {
                 .orElseThrow(() ->
                         new CommandFailure("the answer of " + clusterName + " is incomplete. Run the command again"));
         computer.print(table(answer.path("snapshots"), repository.isFalse("Trusted")));
-        String read = repository.text("/status/doubt/readSnapshot");
-        if (!repository.isFalse("Trusted") && !read.isEmpty()) {
-            computer.print("The snapshots before \"" + Printable.name(read) + "\" ("
-                    + repository.text("/status/doubt/readSnapshotAt")
+        Doubt doubt = repository.status(SnapshotRepositoryStatus.class).doubt();
+        if (!repository.isFalse("Trusted") && doubt != null && doubt.readSnapshot() != null) {
+            computer.print("The snapshots before \"" + Printable.name(doubt.readSnapshot()) + "\" ("
+                    + Printable.message(doubt.readSnapshotAt())
                     + ") are in doubt: see docs/repositories.md#damaged-backups");
         }
     }
 
     private String table(JsonNode snapshots, boolean isInDoubt) {
         Map<String, String> resources = new HashMap<>();
-        kubectl.get(OwnKind.Snapshot.type())
-                .optionalItems()
-                .orElse(List.of())
-                .forEach(resource ->
-                        resources.put(resource.at("/status/snapshot").asText(), KubectlJson.name(resource)));
+        snapshots()
+                .forEach(resource -> resources.put(
+                        resource.status(SnapshotStatus.class).snapshot(),
+                        resource.id().name()));
         Predicate<String> isShown = index == null
                 ? name -> !name.startsWith(".")
                 : Pattern.compile(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.WorkStatus;
 import dev.shardwright.cli.convert.text.YamlWriter;
 import dev.shardwright.cli.kubectl.KubectlCommand;
 import dev.shardwright.cli.kubectl.OwnKind;
@@ -138,7 +139,9 @@ abstract class ChangingCommand extends KubectlCommand {
 
     /** What the operator does now. Only a cluster has a list of its work. */
     private static String work(StoredResource resource) {
-        List<String> work = resource.json().at("/status/work").findValuesAsText("message");
+        List<String> work = resource.clusterStatus().work().stream()
+                .map(WorkStatus::message)
+                .toList();
         return work.isEmpty()
                 ? resource.message(resource.isTrue("Reconciling") ? "Reconciling" : "Ready")
                 : Printable.message(String.join("; ", work));

@@ -3,6 +3,7 @@ package dev.shardwright.cli.change;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Reason;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.RepositoryReason;
 import dev.shardwright.api.snapshot.SnapshotReason;
@@ -109,7 +110,7 @@ public final class DependencyWatch {
             return Optional.of(NeededAction.ofStalled(kubectl, cluster));
         }
         boolean follows = cluster.reason("Ready").equals(ConditionReason.Standby.name())
-                && cluster.json().at("/spec/restoreFrom/follow").asBoolean();
+                && cluster.restoreFrom().filter(RestoreFrom::follows).isPresent();
         return follows && !forRestarts
                 ? requested(cluster, "is a standby, and serves no client until it is promoted", "why")
                 : Optional.empty();
@@ -122,14 +123,14 @@ public final class DependencyWatch {
     }
 
     private Optional<StoredResource> repository(StoredResource resource) {
-        return read(OwnKind.SnapshotRepository, resource.text("/spec/repositoryRef/name"));
+        return read(OwnKind.SnapshotRepository, resource.repositoryName());
     }
 
     /** A Snapshot names only its repository. */
     private Optional<StoredResource> cluster(StoredResource resource) {
         StoredResource referrer =
                 resource.id().kind() == OwnKind.Snapshot ? repository(resource).orElse(resource) : resource;
-        return read(OwnKind.ElasticCluster, referrer.text("/spec/clusterRef/name"));
+        return read(OwnKind.ElasticCluster, referrer.clusterName());
     }
 
     /** Empty if the user may not read it. The wait then ends when the waiting resource is Stalled. */

@@ -1,6 +1,5 @@
 package dev.shardwright.cli.change;
 
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.HandoverStatus.Stage;
 import dev.shardwright.api.StandbyStatus;
@@ -138,12 +137,11 @@ public final class HandOverCommand extends KubectlCommand {
 
     private static int number(StoredResource cluster, String annotation) {
         return HandoverStatus.numberIn(
-                cluster.json().at("/metadata/annotations").path(annotation).asText(),
-                cluster.text("/status/clusterUUID"));
+                cluster.json().at("/metadata/annotations").path(annotation).asText(), cluster.clusterUuid());
     }
 
     private static String request(StoredResource cluster, int number) {
-        return HandoverStatus.request(cluster.text("/status/clusterUUID"), number);
+        return HandoverStatus.request(cluster.clusterUuid(), number);
     }
 
     private StoredResource waitFor(StoredResource cluster, int number, Predicate<Stage> isReached, String remains) {
@@ -161,6 +159,6 @@ public final class HandOverCommand extends KubectlCommand {
     }
 
     static Optional<HandoverStatus> handover(StoredResource cluster) {
-        return Optional.ofNullable(cluster.status(ElasticClusterStatus.class)).map(ElasticClusterStatus::handover);
+        return Optional.ofNullable(cluster.clusterStatus().handover());
     }
 }

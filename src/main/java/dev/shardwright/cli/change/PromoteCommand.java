@@ -1,11 +1,13 @@
 package dev.shardwright.cli.change;
 
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RecoveryStatus;
+import dev.shardwright.api.RestoreFrom;
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.StandbyStatus.Stage;
+import dev.shardwright.api.snapshot.RecoveryChoice;
 import dev.shardwright.api.snapshot.RepositoryReason;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -96,7 +98,7 @@ public final class PromoteCommand extends ChangingCommand {
     /** Sets an annotation whose value begins with the UUID, so that it does not apply to a later cluster. */
     private void ask(StoredResource cluster, String annotation, String rest) {
         if (!isDryRun) {
-            RequestAnnotation.set(kubectl, cluster, annotation, cluster.text("/status/clusterUUID") + rest);
+            RequestAnnotation.set(kubectl, cluster, annotation, cluster.clusterUuid() + rest);
         }
     }
 
@@ -161,11 +163,14 @@ public final class PromoteCommand extends ChangingCommand {
      */
     private String newestBackup(StoredResource cluster, StandbyStatus standby) {
         StoredResource repository = kubectl.read(repository(cluster));
-        String snapshot = repository.text("/status/recovery/snapshot");
-        boolean isRead =
-                repository.text("/metadata/generation").equals(repository.text("/status/recovery/observedGeneration"));
+        Optional<RecoveryChoice> choice = Optional.ofNullable(
+                repository.status(SnapshotRepositoryStatus.class).recovery());
+        String snapshot = choice.map(RecoveryChoice::snapshot).orElse("");
+        boolean isRead = choice.map(RecoveryChoice::observedGeneration)
+                .filter(read -> read.toString().equals(repository.text("/metadata/generation")))
+                .isPresent();
         if (!isRead || snapshot.isEmpty()) {
-            String stop = Printable.message(repository.text("/status/recovery/message"));
+            String stop = Printable.message(choice.map(RecoveryChoice::message).orElse(""));
             String why = isRead
                     ? "has no backup to take: " + (stop.isEmpty() ? "it is empty" : stop)
                     : "has not been read: " + repository.message("Ready");
@@ -175,7 +180,9 @@ public final class PromoteCommand extends ChangingCommand {
                             : "\nThe standby has " + StandbyData.text(standby) + ".\nTo serve that: "
                                     + kubectl.advised("promote", cluster.id().name(), "--as-is")));
         }
-        return "It will serve " + StandbyData.snapshot(snapshot, repository.text("/status/recovery/startedAt"))
+        return "It will serve "
+                + StandbyData.snapshot(
+                        snapshot, choice.map(RecoveryChoice::startedAt).orElse(""))
                 + ", or a newer backup if one has just ended.\nIt will lack all writes that the first site has accepted since then.";
     }
 
@@ -184,12 +191,13 @@ public final class PromoteCommand extends ChangingCommand {
         waitFor(before.id(), this::serves, Optional.of(before));
         StoredResource after = kubectl.read(before.id());
         requireWantedData(after);
-        computer.print(before.id() + " serves clients: " + Printable.message(after.text("/status/recovery/message")));
+        computer.print(before.id() + " serves clients: "
+                + Printable.message(recovery(after).map(RecoveryStatus::message).orElse("")));
         if (!hasRepository(before)) {
             return;
         }
         ResourceName repository = repository(before);
-        if (!kubectl.read(repository).json().at("/spec/readOnly").asBoolean() && !asIs) {
+        if (!kubectl.read(repository).isReadOnlyRepository() && !asIs) {
             waitFor(repository, now -> now.isTrue("Ready") || now.isFalse("Ready"), Optional.empty());
         }
         computer.print(aboutBackups(kubectl.read(repository)));
@@ -199,7 +207,7 @@ public final class PromoteCommand extends ChangingCommand {
         Stage stage = standby(now).map(StandbyStatus::stage).orElse(Stage.Promoting);
         requireKept(
                 stage != Stage.Following
-                        || !now.json().at("/spec/restoreFrom/follow").asBoolean(),
+                        || now.restoreFrom().filter(RestoreFrom::follows).isEmpty(),
                 now,
                 "restoreFrom.follow");
         // A cluster that serves what it has can be red.
@@ -211,7 +219,7 @@ public final class PromoteCommand extends ChangingCommand {
     }
 
     private String aboutBackups(StoredResource repository) {
-        if (repository.json().at("/spec/readOnly").asBoolean()) {
+        if (repository.isReadOnlyRepository()) {
             return "It takes no backups, because " + repository.id() + " is read-only.";
         }
         if (repository.isTrue("Ready")) {
@@ -224,16 +232,18 @@ public final class PromoteCommand extends ChangingCommand {
     }
 
     private static boolean hasRepository(StoredResource cluster) {
-        return !cluster.text("/spec/restoreFrom/repositoryRef/name").isEmpty();
+        return !cluster.repositoryName().isEmpty();
     }
 
     private static ResourceName repository(StoredResource cluster) {
-        return new ResourceName(OwnKind.SnapshotRepository, cluster.text("/spec/restoreFrom/repositoryRef/name"));
+        return new ResourceName(OwnKind.SnapshotRepository, cluster.repositoryName());
     }
 
     static Optional<StandbyStatus> standby(StoredResource cluster) {
-        return Optional.ofNullable(cluster.status(ElasticClusterStatus.class))
-                .map(ElasticClusterStatus::recovery)
-                .map(RecoveryStatus::standby);
+        return recovery(cluster).map(RecoveryStatus::standby);
+    }
+
+    private static Optional<RecoveryStatus> recovery(StoredResource cluster) {
+        return Optional.ofNullable(cluster.clusterStatus().recovery());
     }
 }

@@ -1,6 +1,7 @@
 package dev.shardwright.cli.change;
 
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.FindingStatus;
 import dev.shardwright.cli.kubectl.KubectlFailure;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -102,7 +103,9 @@ public record ResultWait(UserKubectl kubectl, ResourceName id, String remains, S
         if (harmless.stream().noneMatch(reason -> reason.name().equals(now.reason("Stalled")))) {
             return true;
         }
-        List<String> found = now.json().at("/status/findings").findValuesAsText("reason");
+        List<String> found = now.clusterStatus().findings().stream()
+                .map(FindingStatus::reason)
+                .toList();
         return Stream.of(ConditionReason.values())
                 .filter(reason -> found.contains(reason.name()) && !harmless.contains(reason))
                 .anyMatch(reason -> reason.status().equals("True"));

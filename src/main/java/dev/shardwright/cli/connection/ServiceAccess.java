@@ -3,10 +3,15 @@ package dev.shardwright.cli.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.HttpTls;
+import dev.shardwright.api.SecretRef;
+import dev.shardwright.api.kibana.KibanaSpec;
 import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.kubernetes.KibanaNames;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.kubectl.KubectlCall;
+import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.KubectlServer;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -15,6 +20,7 @@ import dev.shardwright.cli.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -41,7 +47,11 @@ record ServiceAccess(
             throw new CommandFailure(name + " is stopped. To start it: " + kubectl.advised("start", name));
         }
         boolean isCluster = resource.id().isCluster();
-        boolean hasTls = !resource.json().at("/spec/http/tls/disabled").asBoolean();
+        HttpTls tls = (isCluster
+                        ? resource.spec(ElasticClusterSpec.class).http()
+                        : resource.spec(KibanaSpec.class).http())
+                .tls();
+        boolean hasTls = !tls.disabled();
         Optional<KubectlCall> certificates = hasTls
                 ? Optional.of(kubectl.get(
                         "secret", isCluster ? Names.httpCertificates(name) : KibanaNames.httpCertificates(name)))
@@ -54,7 +64,7 @@ record ServiceAccess(
         Optional<String> password =
                 login.map(call -> value(call.json(), "password").replaceAll("[\r\n]+$", ""));
         Optional<CertificateAuthority.IssuedCertificate> client = Optional.empty();
-        if (resource.text("/spec/http/tls/clientAuthentication").equals("Required")) {
+        if (tls.clientAuthentication() == HttpTls.ClientAuthentication.Required) {
             JsonNode secret =
                     kubectl.get("secret", Names.clientCertificate(name)).json();
             client = Optional.of(
@@ -64,9 +74,11 @@ record ServiceAccess(
                 isCluster ? serviceOfCluster(resource) : KibanaNames.service(name),
                 isCluster ? Names.HTTP_PORT : KibanaNames.PORT,
                 hasTls,
-                resource.text("/spec/basePath"),
+                isCluster
+                        ? ""
+                        : Objects.toString(resource.spec(KibanaSpec.class).basePath(), ""),
                 authority,
-                resource.text("/spec/http/tls/secretName"),
+                Objects.toString(tls.secretName(), ""),
                 password,
                 client);
     }
@@ -76,13 +88,13 @@ record ServiceAccess(
      * selects no pod until the data is back. Of the pods of a Service, kubectl prefers a ready one.
      */
     private static String serviceOfCluster(StoredResource cluster) {
-        return List.of("Waiting", "Restoring").contains(cluster.text("/status/recovery/state"))
+        return cluster.recovers()
                 ? Names.nodesService(cluster.id().name())
                 : Names.httpService(cluster.id().name());
     }
 
     private static Optional<KubectlCall> loginOfKibana(UserKubectl kubectl, StoredResource kibana) {
-        String cluster = kibana.text("/spec/clusterRef/name");
+        String cluster = kibana.clusterName();
         if (cluster.isEmpty()) {
             return Optional.empty();
         }
@@ -94,8 +106,10 @@ record ServiceAccess(
     }
 
     private static KubectlCall login(UserKubectl kubectl, String name, JsonNode cluster) {
-        return kubectl.get(
-                "secret", cluster.at("/spec/auth/elasticUser/secretName").asText(Names.elasticUser(name)));
+        SecretRef own = KubectlJson.as(cluster.path("spec"), ElasticClusterSpec.class)
+                .auth()
+                .elasticUser();
+        return kubectl.get("secret", own == null ? Names.elasticUser(name) : own.secretName());
     }
 
     private static String value(JsonNode secret, String key) {

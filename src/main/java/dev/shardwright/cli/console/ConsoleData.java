@@ -87,8 +87,7 @@ record ConsoleData(ProxySocket api, UserKubectl kubectl) {
     private ObjectNode shown(OwnKind kind, JsonNode resource, Optional<String> downFor) {
         ObjectNode shown = ShownFields.of(resource);
         if (kind == OwnKind.ElasticCluster) {
-            ShownVerdict verdict = ShownVerdict.of(
-                    new StoredResource(kind.named(KubectlJson.name(resource)), resource), downFor, kubectl);
+            ShownVerdict verdict = ShownVerdict.of(StoredResource.of(kind, resource), downFor, kubectl);
             shown.putObject("verdict")
                     .put("state", verdict.state())
                     .put("cause", verdict.cause())

@@ -100,6 +100,11 @@ public final class KubectlCall {
         return json().path("items").valueStream().toList();
     }
 
+    /** The items, which are resources of this kind. */
+    public List<StoredResource> resources(OwnKind kind) {
+        return items().stream().map(item -> StoredResource.of(kind, item)).toList();
+    }
+
     /** The output; empty after an error, for what a command can do without. */
     public Optional<String> optionalText() {
         Ending ending = ending();

@@ -1,6 +1,6 @@
 package dev.shardwright.cli.kubectl;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.capacity.InvalidInputException;
 import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
@@ -132,9 +132,7 @@ public abstract class KubectlCommand implements Callable<Integer> {
                     + ", and " + operands.getFirst() + " is of the kind " + id.kind());
         }
         if (id.kind() == OwnKind.Snapshot) {
-            return workOn(snapshotCalled(id.name())
-                    .map(found -> OwnKind.Snapshot.named(KubectlJson.name(found)))
-                    .orElse(id));
+            return workOn(snapshotCalled(id.name()).map(StoredResource::id).orElse(id));
         }
         return workOn(id);
     }
@@ -146,12 +144,21 @@ public abstract class KubectlCommand implements Callable<Integer> {
     }
 
     /** The Snapshot that has this name, or else has taken a snapshot of this name. */
-    protected final Optional<JsonNode> snapshotCalled(String name) {
-        List<JsonNode> all =
-                kubectl.get(OwnKind.Snapshot.type()).optionalItems().orElse(List.of());
-        return Stream.of("/metadata/name", "/status/snapshot")
-                .flatMap(field -> all.stream()
-                        .filter(snapshot -> snapshot.at(field).asText().equals(name)))
+    protected final Optional<StoredResource> snapshotCalled(String name) {
+        List<StoredResource> all = snapshots();
+        return Stream.concat(
+                        all.stream()
+                                .filter(snapshot -> name.equals(snapshot.id().name())),
+                        all.stream()
+                                .filter(snapshot -> name.equals(
+                                        snapshot.status(SnapshotStatus.class).snapshot())))
                 .findFirst();
+    }
+
+    /** The Snapshots of the namespace; none if they cannot be listed. */
+    protected final List<StoredResource> snapshots() {
+        return kubectl.get(OwnKind.Snapshot.type()).optionalItems().orElse(List.of()).stream()
+                .map(item -> StoredResource.of(OwnKind.Snapshot, item))
+                .toList();
     }
 }

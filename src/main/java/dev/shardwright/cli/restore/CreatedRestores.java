@@ -65,7 +65,7 @@ final class CreatedRestores implements AutoCloseable {
     }
 
     static boolean hasStarted(StoredResource restore) {
-        return !restore.text("/status/startedAt").isEmpty();
+        return restore.status(RestoreStatus.class).startedAt() != null;
     }
 
     private StoredResource run(NewResource restore) {
@@ -74,7 +74,7 @@ final class CreatedRestores implements AutoCloseable {
         DependencyWatch dependencies = new DependencyWatch(kubectl);
         while (true) {
             StoredResource now = kubectl.read(id);
-            if (!now.text("/status/finishedAt").isEmpty()) {
+            if (now.status(RestoreStatus.class).finishedAt() != null) {
                 finish(now);
                 return now;
             }

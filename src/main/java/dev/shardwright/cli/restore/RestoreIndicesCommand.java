@@ -168,7 +168,7 @@ public final class RestoreIndicesCommand extends KubectlCommand {
         }
         return Optional.ofNullable(snapshot)
                 .flatMap(this::snapshotCalled)
-                .map(found -> found.at("/spec/repositoryRef/name").asText())
+                .map(StoredResource::repositoryName)
                 .filter(names::contains)
                 .map(options::withRepository)
                 .orElseThrow(
@@ -196,7 +196,7 @@ public final class RestoreIndicesCommand extends KubectlCommand {
             computer.terminal().err().print(new RestoreScreen(kubectl, checked).candidates());
             requirePossible(checked, "the operator would refuse this Restore: ");
             computer.warn("The restore is possible now, from snapshot "
-                    + Printable.message(checked.text("/status/snapshot")) + ".");
+                    + Printable.message(checked.status(RestoreStatus.class).snapshot()) + ".");
         } finally {
             manifest.print();
         }

@@ -9,7 +9,8 @@ import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.StandbyStatus;
 import dev.shardwright.api.Verdict;
 import dev.shardwright.api.WorkStatus;
-import dev.shardwright.cli.kubectl.KubectlJson;
+import dev.shardwright.api.snapshot.ScheduledRun;
+import dev.shardwright.api.snapshot.SnapshotScheduleStatus;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
@@ -37,7 +38,7 @@ final class FirstScreen {
 
     FirstScreen(StoredResource cluster, ShownVerdict verdict, UserKubectl kubectl) {
         this.cluster = cluster;
-        this.status = cluster.status(ElasticClusterStatus.class);
+        this.status = cluster.clusterStatus();
         this.verdict = verdict;
         this.kubectl = kubectl;
     }
@@ -113,17 +114,16 @@ final class FirstScreen {
             return;
         }
         if (point == null) {
-            boolean recovers = List.of("Waiting", "Restoring").contains(cluster.text("/status/recovery/state"));
             fact(
                     "A loss now",
-                    recovers || !cluster.hasStatus()
+                    cluster.recovers() || !cluster.hasStatus()
                             ? ""
                             : "can cost all data: the operator knows no backup of this cluster");
             return;
         }
         boolean isReadOnly = ofKind(backups, OwnKind.SnapshotRepository)
-                .anyMatch(repository -> KubectlJson.name(repository).equals(point.repository())
-                        && repository.at("/spec/readOnly").asBoolean());
+                .anyMatch(repository ->
+                        repository.id().name().equals(point.repository()) && repository.isReadOnlyRepository());
         if (isReadOnly && status.recovery() != null) {
             fact("Its data", Printable.message(status.recovery().message()));
         }
@@ -163,24 +163,22 @@ final class FirstScreen {
 
     private String lastDrill(List<JsonNode> backups) {
         List<String> repositories = ofKind(backups, OwnKind.SnapshotRepository)
-                .filter(repository -> repository
-                        .at("/spec/clusterRef/name")
-                        .asText()
-                        .equals(cluster.id().name()))
-                .map(KubectlJson::name)
+                .filter(repository ->
+                        repository.clusterName().equals(cluster.id().name()))
+                .map(repository -> repository.id().name())
                 .toList();
         String passed = "";
         String failed = "";
         String failedIn = "";
-        for (JsonNode schedule : ofKind(backups, OwnKind.SnapshotSchedule).toList()) {
-            if (repositories.contains(
-                    schedule.at("/spec/template/spec/repositoryRef/name").asText())) {
-                String proof = schedule.at("/status/lastProof/at").asText();
-                String failure = schedule.at("/status/lastFailedDrill/at").asText();
+        for (StoredResource schedule : ofKind(backups, OwnKind.SnapshotSchedule).toList()) {
+            if (repositories.contains(schedule.repositoryName())) {
+                SnapshotScheduleStatus drills = schedule.status(SnapshotScheduleStatus.class);
+                String proof = time(drills.lastProof());
+                String failure = time(drills.lastFailedDrill());
                 passed = proof.compareTo(passed) > 0 ? proof : passed;
                 if (failure.compareTo(failed) > 0) {
                     failed = failure;
-                    failedIn = KubectlJson.name(schedule);
+                    failedIn = schedule.id().name();
                 }
             }
         }
@@ -192,9 +190,14 @@ final class FirstScreen {
         return passed.isEmpty() ? "never" : lastPass;
     }
 
-    private static Stream<JsonNode> ofKind(List<JsonNode> resources, OwnKind kind) {
+    private static String time(ScheduledRun run) {
+        return run == null ? "" : Objects.toString(run.at(), "");
+    }
+
+    private static Stream<StoredResource> ofKind(List<JsonNode> resources, OwnKind kind) {
         return resources.stream()
-                .filter(resource -> resource.path("kind").asText().equals(kind.name()));
+                .filter(resource -> resource.path("kind").asText().equals(kind.name()))
+                .map(resource -> StoredResource.of(kind, resource));
     }
 
     private String problem(Verdict.Problem problem) {

@@ -2,7 +2,6 @@ package dev.shardwright.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.cli.kubectl.KubectlCall;
-import dev.shardwright.cli.kubectl.KubectlJson;
 import dev.shardwright.cli.kubectl.OperatorLeases;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -80,7 +79,7 @@ final class NamespaceOverview {
     private void add(OwnKind kind, List<JsonNode> items) {
         Set<List<String>> succeeded = new HashSet<>();
         for (JsonNode item : items) {
-            StoredResource resource = new StoredResource(kind.named(KubectlJson.name(item)), item);
+            StoredResource resource = StoredResource.of(kind, item);
             String name = resource.id().name();
             String who = kind.shortName() + "/" + name + (everywhere ? " -n " + resource.namespace() : "") + ": ";
             if (resource.isTrue("Succeeded")) {

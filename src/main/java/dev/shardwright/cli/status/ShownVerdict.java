@@ -22,7 +22,8 @@ public record ShownVerdict(String state, String cause, String command, String la
     public static ShownVerdict of(StoredResource resource, Optional<String> downFor, UserKubectl kubectl) {
         // The state is a text here, because a newer operator can have one that this program does not know.
         String state = resource.text("/status/verdict/state");
-        String cause = resource.text("/status/verdict/cause");
+        Optional<Verdict> verdict = Optional.ofNullable(resource.clusterStatus().verdict());
+        String cause = verdict.map(Verdict::cause).orElse("");
         UserKubectl inNamespace = kubectl.in(resource.namespace());
         Optional<String> doubt = doubt(resource, downFor);
         if (doubt.isPresent()) {
@@ -31,7 +32,10 @@ public record ShownVerdict(String state, String cause, String command, String la
         }
         if (!state.isEmpty()) {
             return new ShownVerdict(
-                    state, cause, kubectl.inContext(resource, resource.text("/status/verdict/command")), "");
+                    state,
+                    cause,
+                    kubectl.inContext(resource, verdict.map(Verdict::command).orElse("")),
+                    "");
         }
         // Only a cluster has a verdict.
         if (resource.isTrue("Stalled")) {

@@ -1,5 +1,9 @@
 package dev.shardwright.cli.why;
 
+import dev.shardwright.api.content.ClusterContentStatus;
+import dev.shardwright.api.lifecycle.IndexLifecycleStatus;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotRepositoryStatus;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
@@ -32,17 +36,25 @@ final class ReasonAdvice {
         id = resource.id();
         name("name", id.name());
         name("namespace", resource.namespace());
-        name("cluster", id.isCluster() ? id.name() : resource.text("/status/cluster"));
-        // A cluster in another namespace fits into no command.
-        if (resource.text("/spec/clusterRef/namespace").isEmpty()) {
-            name("cluster", resource.text("/spec/clusterRef/name"));
-        }
-        name("repository", resource.text("/spec/repositoryRef/name"));
-        name("repository", resource.text("/spec/template/spec/repositoryRef/name"));
+        name("cluster", clusterInStatus(resource));
+        name("cluster", resource.clusterName());
+        name("repository", id.isCluster() ? null : resource.repositoryName());
+    }
+
+    private static String clusterInStatus(StoredResource resource) {
+        return switch (resource.id().kind()) {
+            case ElasticCluster -> resource.id().name();
+            case ClusterContent -> resource.status(ClusterContentStatus.class).cluster();
+            case IndexLifecycle -> resource.status(IndexLifecycleStatus.class).cluster();
+            case Restore -> resource.status(RestoreStatus.class).cluster();
+            case SnapshotRepository ->
+                resource.status(SnapshotRepositoryStatus.class).cluster();
+            default -> null;
+        };
     }
 
     private void name(String placeholder, String value) {
-        if (!value.isEmpty()) {
+        if (value != null && !value.isEmpty()) {
             names.put("<" + placeholder + ">", value);
         }
     }

@@ -1,15 +1,17 @@
 package dev.shardwright.cli.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.FindingStatus;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.Verdict;
+import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.kubectl.KubectlJson;
+import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
 import dev.shardwright.cli.logs.ContainerRun;
@@ -58,9 +60,7 @@ final class ResourceExplanation {
         this.resource = resource;
         this.downFor = downFor;
         this.kubectl = kubectl.in(resource.namespace());
-        cluster = KubectlJson.as(
-                resource.id().isCluster() ? resource.json().path("status") : MissingNode.getInstance(),
-                ElasticClusterStatus.class);
+        cluster = resource.clusterStatus();
         problems = resource.conditions().stream()
                 .filter(ResourceExplanation::isProblem)
                 .toList();
@@ -152,14 +152,23 @@ final class ResourceExplanation {
     }
 
     private String progress() {
-        int percent = resource.json().at("/status/percent").asInt();
-        String eta = resource.text("/status/eta");
+        if (resource.id().kind() == OwnKind.Snapshot) {
+            SnapshotStatus status = resource.status(SnapshotStatus.class);
+            return progress(status.percent(), status.eta());
+        }
+        if (resource.id().kind() == OwnKind.Restore) {
+            RestoreStatus status = resource.status(RestoreStatus.class);
+            return progress(status.percent(), status.eta());
+        }
+        return "";
+    }
+
+    private String progress(Integer done, String eta) {
+        int percent = done == null ? 0 : done;
         boolean runs = !resource.reason("Succeeded").isEmpty()
                 && !resource.isTrue("Succeeded")
                 && !resource.isFalse("Succeeded");
-        return runs && (percent > 0 || !eta.isEmpty())
-                ? percent + " %" + (eta.isEmpty() ? "" : ", " + eta + " left")
-                : "";
+        return runs && (percent > 0 || eta != null) ? percent + " %" + (eta == null ? "" : ", " + eta + " left") : "";
     }
 
     private void addConditions() {
@@ -331,10 +340,7 @@ final class ResourceExplanation {
 
     private void addBackups() {
         RecoveryStatus recovery = cluster.recovery();
-        if (recovery != null
-                && recovery.state() != null
-                && recovery.state() != RecoveryStatus.State.Waiting
-                && recovery.state() != RecoveryStatus.State.Restoring) {
+        if (recovery != null && recovery.state() != null && !recovery.state().isOpen()) {
             addParagraph(
                     "Result of spec.restoreFrom when the cluster was created: " + recovery.state(),
                     printed.take(shown(recovery.message())),

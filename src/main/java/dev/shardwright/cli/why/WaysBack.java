@@ -1,6 +1,5 @@
 package dev.shardwright.cli.why;
 
-import dev.shardwright.api.ElasticClusterStatus;
 import dev.shardwright.api.RedIndices;
 import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.StoredResource;
@@ -41,7 +40,7 @@ final class WaysBack {
     }
 
     String text() {
-        RedIndices red = cluster.status(ElasticClusterStatus.class).redIndices();
+        RedIndices red = cluster.clusterStatus().redIndices();
         if (red == null) {
             lines.add(
                     "The status has no snapshot for step 4. To write the Restore yourself, see docs/restores.md#restore-a-damaged-index-in-place");

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * update.minReadySeconds: a working node restarts for a change only when the nodes that have it, in all pools, have served
  * for that time. A trial has no data and no load, so only this stops a change that fails after some minutes.
  *
- * <p>With 300 seconds and a new heap size, search-data-1 restarts five minutes after search-data-0 is back with its shards.
+ * <p>With 300 seconds and a new heap size, the next node restarts five minutes after search-data-0 is back with its shards.
  */
 public final class MinReadyRule {
     private static final Function<PlanContext, Optional<Message>> WAIT = MinReadyRule::waitAsMessage;

@@ -15,7 +15,7 @@ public final class RepositorySpecCheck {
     /**
      * All problems in the spec of a repository.
      *
-     * @param all the repositories in its namespace
+     * @param all the repositories of its cluster; there can be others among them
      * @param support that of its cluster; empty if the cluster is not known
      */
     public static List<ResourceFinding> problems(
