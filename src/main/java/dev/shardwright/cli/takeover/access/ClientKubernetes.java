@@ -8,7 +8,6 @@ import dev.shardwright.cli.takeover.objects.Edits;
 import dev.shardwright.cli.takeover.objects.HelmReleases;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
-import dev.shardwright.cli.takeover.objects.ObjectJson;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Event;
@@ -187,7 +186,7 @@ public final class ClientKubernetes implements Kubernetes {
 
     private <T extends HasMetadata> List<T> objects(Class<T> type, String place, String labels, String fields) {
         return requests.list(Resources.of(type, place), labels, fields).stream()
-                .map(document -> ObjectJson.toObject(document, type))
+                .map(document -> requests.client().getKubernetesSerialization().convertValue(document, type))
                 .toList();
     }
 
