@@ -8,6 +8,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restores on an external cluster, with a real API server. */
@@ -49,6 +51,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
                         List.of("foregroundDeletion")::equals);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a deleted Restore waits for its cluster and reports it, also after a restart; an annotation"
             + " forces the deletion")
@@ -77,6 +80,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
                         e -> e.startsWith("LeftBehind: these changes were not set back: index copy-logs should have")));
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a namespace that is deleted with the Secret of its cluster does not hang")
     void namespaceWithoutSecret() {
@@ -91,6 +95,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
         patiently().until(() -> get(Restore.class, "back") == null);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("the settings are reverted even if the Secret is deleted before the Restore")
     void secretIsDeletedFirst() {
@@ -103,6 +108,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
         assertThat(search.restored().values()).isNotEmpty().allMatch(Map::isEmpty);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a deleted Restore does not send a password to an address that the Secret no longer lists")
     void addressIsRemovedFromTheSecret() {
@@ -119,6 +125,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
         assertThat(search.restored().values()).isNotEmpty().noneMatch(Map::isEmpty);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName(
             "a Restore whose record an earlier release has put into a ConfigMap keeps its indices, and says what to do")
@@ -171,6 +178,7 @@ class RestoreSafetyApiServerTest extends BackupTest {
         assertThat(client.resource(mismatches).get()).isEqualTo(mismatches);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("restored indices have no lifecycle policy, unless the spec keeps it")
     void lifecyclePolicies() {

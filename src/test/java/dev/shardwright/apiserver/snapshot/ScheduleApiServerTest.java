@@ -20,6 +20,7 @@ import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.times.SuiteShare;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +104,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(status().lastScheduled()).isEqualTo(night(0).toString());
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void onlyTheLatestMissedRunIsStarted() {
         schedule("");
@@ -136,6 +139,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(status().kept()).isEqualTo(1);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void suspendedScheduleStartsNoRun() {
         schedule("suspend: true");
@@ -149,6 +153,7 @@ class ScheduleApiServerTest extends OperatorTest {
         patiently().until(() -> runs().equals(List.of(run(0))));
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -197,6 +202,7 @@ class ScheduleApiServerTest extends OperatorTest {
                 .hasSize(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void reconcileWithNothingToDoWritesNothing() {
         schedule("retention: {maxCount: 3}");
@@ -210,6 +216,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(requests(mark)).filteredOn(c -> c.isWrite() || c.isRead()).isEmpty();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void snapshotOfSomebodyElseIsLeftAlone() {
         schedule("");
@@ -223,6 +230,7 @@ class ScheduleApiServerTest extends OperatorTest {
         assertThat(get(Snapshot.class, run(0)).getSpec().repositoryRef().name()).isEqualTo("other");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void refusalOfTheApiServerIsReported() {
         ResourceQuota none = client.resource(new ResourceQuotaBuilder()
@@ -255,6 +263,7 @@ class ScheduleApiServerTest extends OperatorTest {
         becomes("Ready", "True Scheduled");
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     void onlyTheIndicesThatADrillRestoredAreDeleted() {
         schedule("drill: {schedule: 0 " + drill.getHour() + " * * *, indices: [logs], scratchIndices: {}}");
@@ -280,6 +289,7 @@ class ScheduleApiServerTest extends OperatorTest {
     }
 
     /** No pods run here: the cluster never forms, and the test writes the status of the Snapshot and the Restore. */
+    @Tag(SuiteShare.FULL)
     @Test
     void drillClusterIsDeletedWhenTheDrillEnds() {
         create("es", SMALL);

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,8 +40,7 @@ class TakeoverSimulationTest {
 
     /** A share has one way with a full stop, and one without. */
     static Stream<Arguments> shareOfWays() {
-        List<Arguments> all = ways().toList();
-        return all.stream().filter(way -> SuiteShare.has(all.indexOf(way), 4));
+        return SuiteShare.oneIn(4, ways().toList()).stream();
     }
 
     @ParameterizedTest(name = "{0}, full stop: {1}")
@@ -80,7 +80,7 @@ class TakeoverSimulationTest {
     @MethodSource("shareOfWays")
     @DisplayName("it goes back from each write until all nodes have moved, killed after each write on the way")
     void goesBackFromEachWrite(Fixture fixture, boolean fullStop) {
-        for (int count = 1; ; count += SuiteShare.step(3)) {
+        for (int count = 1; ; count += SuiteShare.step(7)) {
             World world = new World(fixture, fullStop, count);
             Map<String, JsonNode> before = oldObjects(world);
             assertThat(world.runKilledAfter(count, false)).as(world::output).isEmpty();
@@ -94,6 +94,7 @@ class TakeoverSimulationTest {
         }
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "{0}, full stop: {1}")
     @MethodSource("shareOfWays")
     @DisplayName("it turns several times at random points")
@@ -116,7 +117,7 @@ class TakeoverSimulationTest {
     }
 
     @ParameterizedTest(name = "{0}, full stop: {1}")
-    @MethodSource("ways")
+    @MethodSource("shareOfWays")
     @DisplayName("a second run makes its writes between the requests of the first")
     void twoRuns(Fixture fixture, boolean fullStop) {
         World world = new World(fixture, fullStop, 3);
@@ -211,6 +212,7 @@ class TakeoverSimulationTest {
                 .isEqualTo(2);
     }
 
+    @Tag(SuiteShare.FULL)
     @ParameterizedTest(name = "without the operator: {0}")
     @ValueSource(booleans = {false, true})
     @DisplayName("no node stops until the operator has prepared the cluster and the old nodes have its authority")
@@ -283,6 +285,7 @@ class TakeoverSimulationTest {
         assertThat(world.nodes.hasDesiredNodes).isFalse();
     }
 
+    @Tag(SuiteShare.FULL)
     @Test
     @DisplayName("a node is not stopped before Elasticsearch reports its shutdown as complete")
     void waitsForPlugins() {
