@@ -17,6 +17,7 @@ import dev.shardwright.base.elasticsearch.snapshot.NewSnapshot;
 import dev.shardwright.base.elasticsearch.snapshot.RepositoryInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotProgress;
+import dev.shardwright.fakes.FakeContent;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
@@ -406,7 +407,10 @@ public final class FakeSearch implements AutoCloseable {
                 true,
                 false,
                 List.of(),
-                list(body.path("ignore_index_settings")));
+                list(body.path("ignore_index_settings")),
+                FakeContent.indexSettings(body.path("index_settings")).entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, setting -> setting.getValue().asText())));
     }
 
     private static Object info(SnapshotInfo info) {

@@ -3,7 +3,6 @@ package dev.shardwright.base.elasticsearch.settings;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.cluster.ClusterJson.ResponseCount;
 import dev.shardwright.base.elasticsearch.http.Request;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,9 @@ public final class HttpPartialResults {
                         SETTINGS, Sections.class, sections -> sections.read().toTurnOff(members))));
     }
 
-    record Nodes(@JsonProperty("_nodes") ResponseCount asked, Optional<Map<String, Node>> nodes) {
+    record Nodes(@JsonProperty("_nodes") Asked asked, Optional<Map<String, Node>> nodes) {
+        record Asked(int total, int successful) {}
+
         record Node(String version, Optional<FlatSettings> settings) {}
 
         List<PartialResults.Member> members() {
@@ -43,7 +44,7 @@ public final class HttpPartialResults {
                                             node.settings()
                                                     .map(FlatSettings::values)
                                                     .orElse(Map.of()))),
-                            Stream.of(SILENT).filter(silent -> !asked.isComplete()))
+                            Stream.of(SILENT).filter(silent -> asked.successful() < asked.total()))
                     .toList();
         }
     }
