@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
@@ -22,13 +23,14 @@ import java.util.function.Function;
 public record EffectiveSpec(ElasticCluster cluster) {
 
     /**
-     * The first stage: the snapshot of a promotion, the identities that repositories give to pods, and the sizes of autoscaled pools.
+     * The first stage: the podTemplate of all pools, the snapshot of a promotion, the identities that repositories give to pods, and the sizes of autoscaled pools.
      *
      * @param repositories those of this cluster
      */
     public static Draft draft(ElasticCluster asked, List<SnapshotRepository> repositories, Observation found) {
         NodeIdentities identities = NodeIdentities.of(repositories, NodeIdentities.support(asked, found));
-        return new Draft(AutoscaledSizes.applyTo(identities.addTo(PromotedSnapshot.addTo(asked)), found), identities);
+        ElasticCluster written = PromotedSnapshot.addTo(SharedPodTemplate.addTo(asked));
+        return new Draft(AutoscaledSizes.applyTo(identities.addTo(written), found), identities);
     }
 
     /** The part of the effective spec that does not depend on credentials. */

@@ -49,7 +49,7 @@ rules:
       - {field: http.tls.clientAuthentication, if: edit.value != 'None'}
   - notJudged: it takes effect when the nodes start
     edits:
-      - {field: version|image|plugins|config|kernel|placement|podUser|secureSettings, if: oldSelf.hibernate}
+      - {field: version|image|plugins|config|kernel|placement|podUser|podTemplate|secureSettings, if: oldSelf.hibernate}
       - {field: nodePools.POD_FIELD, if: oldSelf.hibernate, unless: "edit.path.endsWith('].heap') || edit.path.endsWith('].resources')"}
       - {field: "nodePools(.replicas|.autoscaling.maxReplicas)?", is: [lowered, removed], if: oldSelf.hibernate || self.hibernate}
 
@@ -58,7 +58,7 @@ rules:
     planned: true
     edits:
       - {of: ElasticCluster|Kibana, field: version|image|plugins|config|kernel|placement|podUser|hibernate|paused}
-      - {of: ElasticCluster, field: nodePools.(POD_FIELD|replicas)}
+      - {of: ElasticCluster, field: podTemplate|nodePools.(POD_FIELD|replicas)}
       - {of: ElasticCluster, field: update.(restartTrigger|stopDelaySeconds)|http.tls.clientAuthentication}
       - {of: Kibana, field: basePath|metadata|podTemplate|publicBaseUrl|replicas|resources|secureSettings}
       - {field: nodePools|secureSettings, is: [added]}

@@ -18,7 +18,7 @@ public final class HttpServices {
     public static Service of(
             ObjectMetaBuilder metadata, HttpService wanted, Map<String, String> selector, ServicePort port) {
         return new ServiceBuilder()
-                .withMetadata(metadata.addToAnnotations(wanted.annotations()).build())
+                .withMetadata(metadata.addToLabels(SpecMetadata.users(wanted.labels())).addToAnnotations(wanted.annotations()).build())
                 .withNewSpec()
                 .withType(wanted.type().name())
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())

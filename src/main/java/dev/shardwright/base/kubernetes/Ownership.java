@@ -36,6 +36,14 @@ public final class Ownership {
         };
     }
 
+    /** The metadata for an object that outlives a cluster or a Kibana: only the labels and annotations of the user. */
+    public static ObjectMetaBuilder unowned(HasMetadata resource, CommonMetadata spec, String name) {
+        ObjectMetaBuilder metadata = new ObjectMetaBuilder()
+                .withNamespace(resource.getMetadata().getNamespace())
+                .withName(name);
+        return with(metadata, spec, Map.of());
+    }
+
     private static ObjectMetaBuilder with(ObjectMetaBuilder metadata, CommonMetadata spec, Map<String, String> labels) {
         return metadata.withLabels(SpecMetadata.users(spec.labels()))
                 .addToLabels(labels)

@@ -1,8 +1,9 @@
 package dev.shardwright.base.kubernetes;
 
+import dev.shardwright.api.NodePool;
+import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.CommonMetadata;
 import dev.shardwright.api.Copies;
-import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.util.Digest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -48,9 +49,21 @@ public final class SpecMetadata {
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    /** What the claims of a pool get: storage.metadata wins over spec.metadata. */
+    public static CommonMetadata ofClaims(ElasticClusterSpec spec, NodePool pool) {
+        CommonMetadata own = pool.storage() == null ? null : pool.storage().metadata();
+        if (own == null) {
+            return spec.metadata();
+        }
+        Map<String, String> labels = new HashMap<>(spec.metadata().labels());
+        labels.putAll(own.labels());
+        Map<String, String> annotations = new HashMap<>(spec.metadata().annotations());
+        annotations.putAll(own.annotations());
+        return new CommonMetadata(labels, annotations);
+    }
+
     /** The metadata of a template with what the spec has now. */
-    public static ObjectMeta applyTo(ElasticCluster cluster, ObjectMeta template) {
-        CommonMetadata wanted = cluster.getSpec().metadata();
+    public static ObjectMeta applyTo(CommonMetadata wanted, ObjectMeta template) {
         Map<String, String> before = Copies.of(template.getAnnotations());
         boolean none = wanted.labels().isEmpty() && wanted.annotations().isEmpty();
         if (none && !before.containsKey(Labels.SPEC_LABELS) && !before.containsKey(Labels.SPEC_ANNOTATIONS)) {
@@ -71,9 +84,9 @@ public final class SpecMetadata {
     }
 
     /** How an existing object must change to have what the spec has now; empty if it has it. */
-    public static Optional<Change> change(ElasticCluster cluster, HasMetadata existing) {
+    public static Optional<Change> change(CommonMetadata spec, HasMetadata existing) {
         ObjectMeta now = existing.getMetadata();
-        ObjectMeta wanted = applyTo(cluster, now);
+        ObjectMeta wanted = applyTo(spec, now);
         if (wanted.equals(now)) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.actions;
 
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.TrialPolicy;
@@ -77,7 +78,7 @@ public final class PlanExecutor {
             return withoutSpec(cluster, seen, plan, credentials);
         }
         PoolObjects pools = pools(cluster, seen, plan);
-        List<ApplyFailure> failures = new ArrayList<>(dryRun(plan, pools));
+        List<ApplyFailure> failures = new ArrayList<>(dryRun(cluster, plan, pools));
         if (!failures.isEmpty()) {
             failures.addAll(withoutSpec(cluster, seen, plan, credentials));
             return List.copyOf(failures);
@@ -184,7 +185,7 @@ public final class PlanExecutor {
     }
 
     /** A podTemplate can contain anything: nothing is changed before the API server has accepted all in a dry run. */
-    private List<ApplyFailure> dryRun(Plan plan, PoolObjects pools) {
+    private List<ApplyFailure> dryRun(ElasticCluster cluster, Plan plan, PoolObjects pools) {
         List<ApplyFailure> failures = new ArrayList<>();
         for (PoolTarget planned : plan.pools()) {
             PoolTarget target = afterTrial(planned, plan);
@@ -198,7 +199,7 @@ public final class PlanExecutor {
                                         ? ApplyFailure.Kind.InvalidPodTemplate
                                         : f.kind(),
                                 f.object(),
-                                "spec.nodePools[" + target.name() + "].podTemplate: " + f.message()))
+                                SharedPodTemplate.field(cluster, target.name()) + ": " + f.message()))
                         .ifPresent(failures::add);
             }
         }

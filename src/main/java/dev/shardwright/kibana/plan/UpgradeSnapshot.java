@@ -1,5 +1,6 @@
 package dev.shardwright.kibana.plan;
 
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -10,7 +11,6 @@ import dev.shardwright.base.integrity.UpgradeSnapshotScope;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,9 +83,7 @@ public record UpgradeSnapshot(String name, UpgradeSnapshotRule state) {
 
     private Snapshot in(String repository, Kibana kibana) {
         Snapshot snapshot = new Snapshot();
-        snapshot.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(kibana.getMetadata().getNamespace())
-                .withName(name)
+        snapshot.setMetadata(Ownership.unowned(kibana, kibana.getSpec().metadata(), name)
                 .build());
         snapshot.setSpec(UpgradeSnapshotScope.KIBANA.spec(repository));
         return snapshot;

@@ -1,5 +1,11 @@
 package dev.shardwright.cli.command;
 
+import java.util.List;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.shardwright.api.CommonMetadata;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.ElasticClusterSpec;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -45,7 +51,6 @@ class ConvertWarningsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            NetworkPolicy       | {podSelector: OLD, ingress: [{from: [{podSelector: {matchLabels: {a: b}}}]}]} | limits who reaches
             NetworkPolicy       | {podSelector: {}, policyTypes: [Ingress]}                   | limits who reaches
             NetworkPolicy       | {podSelector: OLD, ingress: [{ports: [{port: 9300}]}]}      | limits who reaches
             NetworkPolicy       | {podSelector: OLD, policyTypes: [Egress]}                   | spec.podSelector: it does not select
@@ -94,6 +99,55 @@ class ConvertWarningsTest {
 
         assertThat(run.errors()).contains(message).hasLineCount(message.isEmpty() ? 0 : 1);
         assertThat(run.output()).contains("kind: ElasticCluster").doesNotContain("elastic.co/");
+    }
+
+    @Test
+    void labelsOfClaimsAndOfTheServiceStayThere() {
+        CommandRun run = convert("""
+                apiVersion: elasticsearch.k8s.elastic.co/v1
+                kind: Elasticsearch
+                metadata: {name: shop}
+                spec:
+                  version: 8.19.0
+                  http: {service: {metadata: {labels: {scrape: "yes"}}}}
+                  nodeSets:
+                  - name: all
+                    count: 3
+                    volumeClaimTemplates:
+                    - metadata:
+                        name: elasticsearch-data
+                        labels: {velero.io/exclude-from-backup: "true", app.kubernetes.io/name: shop}
+                        annotations: {example.com/iops: "3000", volume.beta.kubernetes.io/storage-class: fast}
+                      spec: {resources: {requests: {storage: 1Gi}}}
+                """);
+
+        ElasticClusterSpec spec = Serialization.unmarshal(run.output(), ElasticCluster.class).getSpec();
+        assertThat(spec.nodePools().getFirst().storage().metadata())
+                .isEqualTo(new CommonMetadata(
+                        Map.of("velero.io/exclude-from-backup", "true"), Map.of("example.com/iops", "3000")));
+        assertThat(spec.http().service().labels()).isEqualTo(Map.of("scrape", "yes"));
+        assertThat(spec.metadata().labels()).isEmpty();
+        assertThat(run.errors()).contains("the operator sets it", "storage.storageClassName");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [{from: [APP]}]                                   | []                                  | 1
+            [{from: [APP], ports: [{port: 9200}]}]            | [{from: [APP, {ipBlock: {cidr: 10.0.0.0/8}}]}] | 2
+            [{from: [APP], ports: [{port: 9300}]}]            | []                                  |
+            [{from: [APP]}]                                   | [{ports: [{port: 9200}]}]           |
+            """)
+    void clientsOfAllPoliciesOfTheOldPodsBecomeHttpFrom(String one, String other, Integer clients) {
+        String policies = document("NetworkPolicy", "{podSelector: OLD, ingress: " + one + "}")
+                + document("NetworkPolicy", "{podSelector: {}, ingress: " + other + "}");
+
+        CommandRun run = convert(SHOP + policies.replace("APP", "{podSelector: {matchLabels: {app: shop}}}"));
+
+        List<?> from = Serialization.unmarshal(run.output(), ElasticCluster.class)
+                .getSpec()
+                .networkPolicy()
+                .httpFrom();
+        assertThat(from == null ? null : Integer.valueOf(from.size())).isEqualTo(clients);
     }
 
     @Test

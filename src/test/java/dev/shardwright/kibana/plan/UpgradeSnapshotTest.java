@@ -1,5 +1,6 @@
 package dev.shardwright.kibana.plan;
 
+import dev.shardwright.api.kibana.Kibana;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.UpgradeFixtures.READY;
 import static dev.shardwright.cluster.UpgradeFixtures.end;
@@ -94,6 +95,17 @@ class UpgradeSnapshotTest {
             addOwn(find().name(), "of-another-cluster");
         }
         assertThat(find().state()).isInstanceOf(UpgradeSnapshotRule.Unusable.class);
+    }
+
+    @Test
+    void hasTheLabelsForAllObjectsAndNoOwner() {
+        Kibana kibana = Serialization.unmarshal(
+                "metadata: {name: kb, namespace: ns}\nspec: {metadata: {labels: {team: search}}}", Kibana.class);
+
+        Snapshot snapshot = find().toCreate(kibana).orElseThrow();
+
+        assertThat(snapshot.getMetadata().getLabels()).isEqualTo(Map.of("team", "search"));
+        assertThat(snapshot.getMetadata().getOwnerReferences()).isEmpty();
     }
 
     private Snapshot addOwn(String name, String repository) {

@@ -38,6 +38,9 @@ public final class TemplateOverlay {
     /** Lists whose entries are replaced and not merged. */
     private static final Set<String> REPLACED = Set.of("env", "volumes");
 
+    /** Lists that are replaced as a whole. A second term for nodes would allow more hosts, and not fewer. */
+    private static final Set<String> NOT_APPENDED = Set.of("command", "args", "nodeSelectorTerms");
+
     /** A probe can have only one of these fields. */
     private static final Set<String> HANDLERS = Set.of("exec", "httpGet", "tcpSocket", "grpc");
 
@@ -139,7 +142,7 @@ public final class TemplateOverlay {
             return result;
         }
         if (base instanceof ArrayNode list && overlay instanceof ArrayNode changes) {
-            return mergeLists(name, list, changes);
+            return NOT_APPENDED.contains(name) && !changes.isEmpty() ? changes : mergeLists(name, list, changes);
         }
         return overlay;
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.cli.convert.draft;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.base.kubernetes.Names;
@@ -68,7 +69,16 @@ public final class DataVolume {
             storage.put("storageClassName", storageClass.text().orElse(""));
         }
         spec.get("volumeAttributesClassName").text().ifPresent(name -> storage.put("volumeAttributesClassName", name));
+        metadata(claim.get("metadata"), storage);
         spec.get("accessModes").skipIf("[\"ReadWriteOnce\"]");
         spec.get("volumeMode").skipIf("Filesystem");
+    }
+
+    private static void metadata(Field metadata, ObjectNode storage) {
+        metadata.get("annotations", "volume.beta.kubernetes.io/storage-class")
+                .refuse("a claim cannot change it. Set storage.storageClassName");
+        for (String kind : List.of("labels", "annotations")) {
+            metadata.get(kind).entries().forEach(entry -> ResourceMetadata.add(entry, "/metadata/" + kind, storage));
+        }
     }
 }

@@ -29,7 +29,7 @@ public final class ServiceFields {
         ResourceMetadata.skipServerFields(metadata);
         metadata.get("annotations").texts().forEach((key, value) -> fields.withObjectProperty("annotations")
                 .put(key, value));
-        metadata.get("labels").entries().forEach(label -> ResourceMetadata.forAllObjects(label, "labels", resource));
+        metadata.get("labels").entries().forEach(label -> ResourceMetadata.add(label, "/labels", fields));
         if (type.equals("LoadBalancer")) {
             for (Field range : spec.get("loadBalancerSourceRanges").items(MOST_RANGES)) {
                 range.require(

@@ -55,9 +55,6 @@ public final class FieldAdvice {
                     "the operator issues the transport certificates, and nodes check no names in them. For your own"
                             + " authority, use certificates.authoritySecretName or transport.trustedCAs"),
             new Advice(
-                    ".*volumeClaimTemplates\\[.*\\].metadata",
-                    "claims get the labels and annotations in spec.metadata, as all other objects do. Put them there"),
-            new Advice(
                     ".*volumeClaimTemplates\\[.*\\].spec",
                     "storage has only a size and classes, and claims are ReadWriteOnce. Choose volumes with a"
                             + " StorageClass, and fill them with a Restore"),

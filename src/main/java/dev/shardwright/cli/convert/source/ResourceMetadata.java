@@ -117,16 +117,21 @@ public final class ResourceMetadata {
 
     /** Adds a label or an annotation to spec.metadata. */
     public static void forAllObjects(Field entry, String kind, ObjectNode resource) {
+        add(entry, "/spec/metadata/" + kind, resource);
+    }
+
+    /** Adds a label or an annotation to the map at this pointer. */
+    public static void add(Field entry, String pointer, ObjectNode parent) {
         String value = entry.text().orElse("");
-        JsonNode known = resource.at("/spec/metadata/" + kind);
+        JsonNode known = parent.at(pointer);
         if (RESERVED.matcher(entry.key()).matches()) {
             entry.refuse("the operator sets it on its objects. Select them by another label");
         } else if (known.size() >= MOST_FOR_ALL_OBJECTS
                 || !known.path(entry.key()).asText(value).equals(value)) {
-            entry.refuse("spec.metadata has one value for all objects, and at most " + MOST_FOR_ALL_OBJECTS
+            entry.refuse("the new field has one value for each key, and at most " + MOST_FOR_ALL_OBJECTS
                     + " entries. Choose there what to keep");
         } else {
-            resource.withObject("/spec/metadata/" + kind).put(entry.key(), value);
+            parent.withObject(pointer).put(entry.key(), value);
         }
     }
 

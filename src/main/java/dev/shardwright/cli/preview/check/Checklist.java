@@ -1,5 +1,6 @@
 package dev.shardwright.cli.preview.check;
 
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpService;
@@ -134,7 +135,7 @@ public enum Checklist {
 
     private static Check pool(Function<NodePool, Optional<String>> problem) {
         return (resource, all) -> resource instanceof ElasticCluster cluster
-                ? cluster.getSpec().nodePools().stream()
+                ? SharedPodTemplate.addTo(cluster).getSpec().nodePools().stream()
                         .flatMap(pool ->
                                 problem.apply(pool).stream().map(text -> "spec.nodePools[" + pool.name() + "]." + text))
                         .toList()
@@ -179,11 +180,11 @@ public enum Checklist {
         if (forbidsDisruption(cluster.getSpec().metadata().annotations())) {
             fields.add("spec.metadata");
         }
-        for (NodePool pool : cluster.getSpec().nodePools()) {
+        for (NodePool pool : SharedPodTemplate.addTo(cluster).getSpec().nodePools()) {
             if (pool.podTemplate().get("metadata") instanceof Map<?, ?> metadata
                     && metadata.get("annotations") instanceof Map<?, ?> annotations
                     && forbidsDisruption(annotations)) {
-                fields.add("spec.nodePools[" + pool.name() + "].podTemplate.metadata");
+                fields.add(SharedPodTemplate.field(cluster, pool.name()) + ".metadata");
             }
         }
         return fields.stream()

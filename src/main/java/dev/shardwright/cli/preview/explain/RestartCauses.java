@@ -9,7 +9,7 @@ import dev.shardwright.cluster.security.keystore.RepositoryKeys;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Names a repository or a Secret in place of what the operator has added to the spec for it. */
+/** Names a repository, a Secret or spec.podTemplate in place of what the operator has added to the spec for it. */
 public record RestartCauses(Sources before, Sources after) implements PoolChanges.Causes {
     private static final String KEYSTORE = "spec.secureSettings";
 
@@ -26,11 +26,14 @@ public record RestartCauses(Sources before, Sources after) implements PoolChange
                 .pool(pool)
                 .map(NodePool::podTemplate)
                 .equals(after.asked().pool(pool).map(NodePool::podTemplate));
-        return sameTemplate
-                        && field.path().startsWith("spec.nodePools[" + pool + "].podTemplate")
-                        && !ofIdentities().isEmpty()
-                ? ofIdentities()
-                : List.of(field.text());
+        String template = "spec.nodePools[" + pool + "].podTemplate";
+        if (!sameTemplate || !field.path().startsWith(template)) {
+            return List.of(field.text());
+        }
+        if (!before.asked().podTemplate().equals(after.asked().podTemplate())) {
+            return List.of(field.text().replace(template, "spec.podTemplate"));
+        }
+        return ofIdentities().isEmpty() ? List.of(field.text()) : ofIdentities();
     }
 
     private String ofKeystore() {

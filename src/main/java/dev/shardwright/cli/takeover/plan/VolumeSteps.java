@@ -1,5 +1,8 @@
 package dev.shardwright.cli.takeover.plan;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import dev.shardwright.base.kubernetes.SpecMetadata;
+import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.Storage;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
@@ -154,14 +157,16 @@ final class VolumeSteps {
     }
 
     private static PersistentVolumeClaim claimFor(TakeoverState state, Node node, PersistentVolume volume) {
-        Map<String, String> labels = state.to() == Side.NEW
-                ? labels(state, node)
-                : state.statefulSet(Side.OLD, node).map(Selectors::of).orElse(Map.of());
         PersistentVolumeSpec spec = volume.getSpec();
         Quantity size = state.claim(state.from(), node)
                 .map(Volumes::size)
                 .orElse(spec.getCapacity().get(Volumes.STORAGE));
-        return claim(node.on(state.to()).claim(), labels, size)
+        ObjectMeta metadata = state.to() == Side.NEW
+                ? metadata(state, node)
+                : Metadata.of(
+                        node.on(Side.OLD).claim(),
+                        state.statefulSet(Side.OLD, node).map(Selectors::of).orElse(Map.of()));
+        return claim(metadata, size)
                 .editSpec()
                 .withVolumeName(Metadata.name(volume))
                 // Without an empty name, Kubernetes would give the claim the default class.
@@ -180,7 +185,7 @@ final class VolumeSteps {
                 .pool(node.pool())
                 .orElseThrow()
                 .storage();
-        return claim(node.after().claim(), labels(state, node), new Quantity(storage.size()))
+        return claim(metadata(state, node), new Quantity(storage.size()))
                 .editSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withStorageClassName(storage.storageClassName())
@@ -188,14 +193,22 @@ final class VolumeSteps {
                 .build();
     }
 
-    private static PersistentVolumeClaimBuilder claim(String name, Map<String, String> labels, Quantity size) {
+    private static PersistentVolumeClaimBuilder claim(ObjectMeta metadata, Quantity size) {
         return new PersistentVolumeClaimBuilder()
-                .withMetadata(Metadata.of(name, labels))
+                .withMetadata(metadata)
                 .withNewSpec()
                 .withNewResources()
                 .addToRequests(Volumes.STORAGE, size)
                 .endResources()
                 .endSpec();
+    }
+
+    /** A new claim has the labels of the spec from its creation, because a policy can require them. */
+    private static ObjectMeta metadata(TakeoverState state, Node node) {
+        ElasticClusterSpec spec = state.record().typedResource().getSpec();
+        return SpecMetadata.applyTo(
+                SpecMetadata.ofClaims(spec, spec.pool(node.pool()).orElseThrow()),
+                Metadata.of(node.after().claim(), labels(state, node)));
     }
 
     private static Map<String, String> labels(TakeoverState state, Node node) {

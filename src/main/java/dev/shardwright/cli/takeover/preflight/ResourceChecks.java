@@ -79,7 +79,7 @@ final class ResourceChecks {
                         && !Json.tree(set.podSpec())
                                 .toString()
                                 .matches("(?s).*(elasticsearch-plugin install|ELASTICSEARCH_PLUGINS).*"));
-        String installed = spec.plugins() + " "
+        String installed = spec.plugins() + " " + spec.podTemplate()
                 + spec.nodePools().stream().map(NodePool::podTemplate).toList();
         List<String> missing = inventory.plugins().stream()
                 .filter(plugin -> !installed.contains(plugin))

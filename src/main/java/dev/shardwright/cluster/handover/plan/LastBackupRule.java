@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.handover.plan;
 
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -7,7 +8,6 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.integrity.UpgradeSnapshotScope;
 import dev.shardwright.base.util.Digest;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,12 +52,10 @@ public record LastBackupRule(ElasticCluster cluster, HandoverStatus handover) {
                 + Digest.shortOf(List.of(handover.number(), handover.startedAt(), writes));
     }
 
-    /** The Snapshot that the status names. It has no owner and no labels of the cluster, so it outlives the cluster and a sync. */
+    /** The Snapshot that the status names. It has no owner and none of the operator's labels for the cluster, so it outlives the cluster and a sync. */
     public Snapshot snapshot() {
         Snapshot snapshot = new Snapshot();
-        snapshot.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .withName(handover.backup())
+        snapshot.setMetadata(Ownership.unowned(cluster, cluster.getSpec().metadata(), handover.backup())
                 .addToLabels(
                         HandoverStatus.LAST_BACKUP_OF, cluster.getMetadata().getName())
                 .build());

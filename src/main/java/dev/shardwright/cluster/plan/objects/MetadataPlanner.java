@@ -1,5 +1,10 @@
 package dev.shardwright.cluster.plan.objects;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
+import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.api.CommonMetadata;
+import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.SpecMetadata;
 import dev.shardwright.cluster.plan.context.PlanContext;
@@ -9,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the changes of the labels and annotations that existing pods and volume claims have from spec.metadata. */
+/** Plans the changes of the labels and annotations that existing pods and volume claims have from the spec. */
 public final class MetadataPlanner {
     private MetadataPlanner() {}
 
@@ -22,10 +27,17 @@ public final class MetadataPlanner {
         return Stream.concat(s.seen().pods().stream(), s.seen().claims().stream())
                 .filter(object ->
                         object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
-                .flatMap(object -> SpecMetadata.change(s.cluster(), object).stream()
+                .flatMap(object -> wanted(s.cluster().getSpec(), object).flatMap(wanted -> SpecMetadata.change(wanted, object)).stream()
                         .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
                 .map(KubernetesAction.class::cast)
                 .toList();
+    }
+
+    /** Empty for a claim whose pool has left the spec: it keeps what it has, because it can still hold data. */
+    private static Optional<CommonMetadata> wanted(ElasticClusterSpec spec, HasMetadata object) {
+        return object instanceof Pod
+                ? Optional.of(spec.metadata())
+                : spec.pool(Labels.pool(object)).map(pool -> SpecMetadata.ofClaims(spec, pool));
     }
 
     private static Stream<HasMetadata> object(KubernetesAction action) {

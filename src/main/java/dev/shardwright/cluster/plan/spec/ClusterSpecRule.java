@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.spec;
 
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.Auth;
@@ -358,7 +359,7 @@ public enum ClusterSpecRule {
                 continue;
             }
             Consumer<String> report = problem -> problems.add(new Problem(
-                    ConditionReason.InvalidPodTemplate, "spec.nodePools[" + pool.name() + "].podTemplate: " + problem));
+                    ConditionReason.InvalidPodTemplate, SharedPodTemplate.field(cluster, pool.name()) + ": " + problem));
             if (!isFrozen(pool, cluster, seen, revisions)) {
                 TemplateOverlay.problem(pool.podTemplate()).ifPresent(report);
             }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.spec;
 
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
@@ -14,7 +15,6 @@ import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -244,9 +244,7 @@ public record UpgradeSnapshots(
             name = first + "-" + number;
         }
         Snapshot snapshot = new Snapshot();
-        snapshot.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .withName(name)
+        snapshot.setMetadata(Ownership.unowned(cluster, cluster.getSpec().metadata(), name)
                 .addToLabels(Labels.BEFORE_UPGRADE_OF, cluster.getMetadata().getName())
                 .addToLabels(Labels.CLUSTER_UUID, Labels.uuidAsLabel(uuid))
                 .addToAnnotations(Labels.UPGRADE_FROM, status.from())

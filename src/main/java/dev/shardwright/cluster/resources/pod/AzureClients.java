@@ -61,10 +61,11 @@ public final class AzureClients {
      * @param hasSecureSettings whether the operator creates a keystore, which replaces that of the image
      */
     public static boolean mayHaveOwnKeystore(ElasticCluster cluster, NodePool pool, boolean hasSecureSettings) {
-        Optional<Container> elasticsearch = ElasticsearchContainer.ofPodTemplate(pool);
+        NodePool whole = SharedPodTemplate.addTo(cluster, pool);
+        Optional<Container> elasticsearch = ElasticsearchContainer.ofPodTemplate(whole);
         boolean hasOwnImage = cluster.getSpec().image() != null
                 || elasticsearch.map(Container::getImage).isPresent();
-        boolean hasInitContainers = pool.podTemplate().get("spec") instanceof Map<?, ?> pod
+        boolean hasInitContainers = whole.podTemplate().get("spec") instanceof Map<?, ?> pod
                 && pod.get("initContainers") instanceof List<?> containers
                 && containers.stream()
                         .anyMatch(c -> c instanceof Map<?, ?> fields && fields.get("volumeMounts") != null);

@@ -48,11 +48,12 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
 
     public static UserSettings of(ElasticCluster cluster, NodePool pool) {
         String field = "spec.nodePools[" + pool.name() + "]";
+        String template = SharedPodTemplate.field(cluster, pool.name());
         Set<String> ofPool = YmlSettings.flatten(pool.config()).keySet();
         List<Entry> entries = new ArrayList<>();
         add(entries, cluster.getSpec().config(), "spec.config", ofPool);
         add(entries, pool.config(), field + ".config", Set.of());
-        Optional<Container> container = ElasticsearchContainer.ofPodTemplate(pool);
+        Optional<Container> container = ElasticsearchContainer.ofPodTemplate(SharedPodTemplate.addTo(cluster, pool));
         container.stream()
                 .flatMap(c -> each(c.getEnv()))
                 .filter(variable -> variable.getName() != null)
@@ -61,7 +62,7 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
                                 name,
                                 Objects.toString(variable.getValue(), ""),
                                 true,
-                                "the variable " + variable.getName() + " in " + field + ".podTemplate"))));
+                                "the variable " + variable.getName() + " in " + template))));
         container.stream()
                 .flatMap(ElasticsearchContainer::commandLine)
                 .forEach(part -> ASSIGNMENT.matcher(part).results().forEach(found -> EnvironmentSettings.setting(
@@ -70,7 +71,7 @@ public record UserSettings(List<Entry> entries, boolean mayHaveMore) {
                                 name,
                                 found.group(2),
                                 part.startsWith("-E") && part.equals(found.group()),
-                                COMMAND_LINE + field + ".podTemplate")))));
+                                COMMAND_LINE + template)))));
         return new UserSettings(
                 List.copyOf(entries),
                 container.stream().flatMap(c -> each(c.getEnvFrom())).findAny().isPresent());

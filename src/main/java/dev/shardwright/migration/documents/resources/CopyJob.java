@@ -71,7 +71,7 @@ public record CopyJob(Migration migration) {
     }
 
     /**
-     * The Job, with the user's podTemplate merged into its pods.
+     * The Job, with the user's podTemplate merged into its pods. Both have the labels of the Migration.
      *
      * @param image that of the operator
      * @param environment that of the operator. The pods get its proxies, unless they have a login
@@ -85,6 +85,8 @@ public record CopyJob(Migration migration) {
                 .endMetadata()
                 .withSpec(pod(image, environment))
                 .build();
+        PodTemplateSpec pods = new WorkloadTemplate(podTemplate()).mergeInto(own);
+        metadata.getLabels().forEach(pods.getMetadata().getLabels()::putIfAbsent);
         return new JobBuilder()
                 .withMetadata(metadata.build())
                 .withNewSpec()
@@ -93,7 +95,7 @@ public record CopyJob(Migration migration) {
                 .withParallelism(pods())
                 // A copy can take days. The operator decides when it has failed.
                 .withBackoffLimit(Integer.MAX_VALUE)
-                .withTemplate(new WorkloadTemplate(podTemplate()).mergeInto(own))
+                .withTemplate(pods)
                 .endSpec()
                 .build();
     }

@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.schedule.plan;
 
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
@@ -163,7 +164,7 @@ record TemporaryCluster(boolean isOpen, Optional<ScheduleChange> change) {
 
     private static Optional<String> copiedLogin(ElasticCluster original) {
         return dataPool(original.getSpec()).flatMap(pool -> CopiedLogins.onCommandLine(original, pool)
-                .map(setting -> "the command line in spec.nodePools[" + pool.name() + "].podTemplate of "
+                .map(setting -> "the command line in " + SharedPodTemplate.field(original, pool.name()) + " of "
                         + Names.withKind(original) + " sets " + setting
                         + ", which would open the temporary cluster to its clients. Move it to config"));
     }
@@ -226,7 +227,7 @@ record TemporaryCluster(boolean isOpen, Optional<ScheduleChange> change) {
     }
 
     private static ElasticClusterSpec spec(ThrowAwayCluster wanted, ElasticCluster original, Set<String> otherClients) {
-        ElasticClusterSpec model = original.getSpec();
+        ElasticClusterSpec model = SharedPodTemplate.addTo(original).getSpec();
         Optional<NodePool> data = dataPool(model);
         NodePool pool = NodePoolBuilder.builder()
                 .name(POOL)

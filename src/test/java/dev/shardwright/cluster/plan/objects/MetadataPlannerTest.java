@@ -53,6 +53,29 @@ class MetadataPlannerTest {
     }
 
     @Test
+    void thoseOfStorageReachOnlyTheExistingClaims() {
+        Scene scene = scene().storage("metadata: {labels: {velero.io/exclude-from-backup: 'true'}}");
+
+        assertThat(changes(scene))
+                .allMatch(c -> c.change().labels().equals(Map.of("velero.io/exclude-from-backup", "true")))
+                .extracting(c -> c.object().getMetadata().getName())
+                .containsExactlyInAnyOrder("data-es-all-0", "data-es-all-1");
+        assertThat(scene.replaced()).isEmpty();
+    }
+
+    @Test
+    void claimOfARemovedPoolKeepsWhatItHas() {
+        Scene scene = Scene.running("all 2 master,data", "old 1 data")
+                .wants("all 2 master,data")
+                .world(w -> w.changeClaim("es-old-0", c -> {
+                    c.getMetadata().getLabels().put("backup", "never");
+                    c.getMetadata().setAnnotations(new HashMap<>(Map.of(Labels.SPEC_LABELS, record("backup", "never"))));
+                }));
+
+        assertThat(changes(scene)).isEmpty();
+    }
+
+    @Test
     void labelsThatTheSpecNoLongerHasAreRemovedAndThoseOfOthersStay() {
         Scene scene = scene().world(w -> w.changeClaim("es-all-0", c -> {
             Map<String, String> labels = new HashMap<>(c.getMetadata().getLabels());

@@ -52,6 +52,13 @@ class TemporaryClusterAccessTest {
     }
 
     @Test
+    void getsThePodTemplateOfAllPoolsWithoutItsLogins() {
+        ElasticCluster copy = copy(container("env: [{name: " + ROLES + ", value: all}, {name: a.b, value: c}]"), "");
+
+        assertThat(settings(copy)).containsEntry("a.b", "c").doesNotContainKey(ROLES);
+    }
+
+    @Test
     void networkPolicyIsNeverDisabled() {
         assertThat(copy("networkPolicy: {disabled: true}", "")
                         .getSpec()
