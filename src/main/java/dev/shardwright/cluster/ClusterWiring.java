@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.connection.TargetClusters;
@@ -91,6 +92,8 @@ final class ClusterWiring implements AutoCloseable {
         sources.add(creationFailures.source());
         sources.addAll(events.sources());
         sources.addAll(references.sources());
+        NamespacePolicies policies = new NamespacePolicies(context, caches);
+        sources.add(policies.source());
 
         userSecrets = new UserSecrets(client, references::secrets, changed);
         kubernetesNodes = new KubernetesNodes(client, settings.zoneKeys(), clock, changed);
@@ -173,13 +176,14 @@ final class ClusterWiring implements AutoCloseable {
                         .withAdvice(
                                 lostVolumes.isSufficient(result.cluster(), result.now())
                                         ? Optional.empty()
-                                        : Optional.of(OptionalPermission.LostVolumes.missing())),
+                                        : Optional.of(Message.of(OptionalPermission.LostVolumes.missing()))),
                 (result, repositories) -> {
                     holds.follow(result);
                     return handovers.follow(result, repositories);
                 },
                 watches,
-                references::schedules);
+                references::schedules,
+ policies::of);
         reconciliation = new Reconciliation(steps, this::plan);
     }
 

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -30,6 +31,7 @@ import java.util.function.Function;
  * @param additions does the next step of spec.restoreFrom, with the repositories that the sizes were decided for
  * @param handover does the next step of a handover to a standby
  * @param schedules gives the SnapshotSchedules of its namespace
+ * @param networkPolicies gives its own policy, and those of users in its namespace
  */
 public record ReconcileSteps(
         InstantSource clock,
@@ -42,7 +44,8 @@ public record ReconcileSteps(
         BiFunction<ReconcileResult, List<SnapshotRepository>, StatusAdditions> additions,
         BiFunction<ReconcileResult, List<SnapshotRepository>, Optional<HandoverProgress>> handover,
         Background background,
-        Function<ElasticCluster, List<SnapshotSchedule>> schedules) {
+        Function<ElasticCluster, List<SnapshotSchedule>> schedules,
+ Function<ElasticCluster, List<NetworkPolicy>> networkPolicies) {
 
     public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */

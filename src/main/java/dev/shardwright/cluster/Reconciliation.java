@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
@@ -69,11 +70,13 @@ public final class Reconciliation {
         Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange())
                 .withBackups(!NewClusterRule.writable(repositories).isEmpty());
-        ElasticCluster cluster = draft.complete(seen).cluster();
+        HttpAccessRule.Decision access = HttpAccessRule.decide(asked, seen, steps.networkPolicies().apply(asked));
+        ElasticCluster cluster = access.applyTo(draft.complete(seen).cluster());
 
         // Plan.
         List<Problem> known = new ArrayList<>(credentials.problems());
         AwaitedData.beforeFirstNode(cluster, seen, repositories, now).ifPresent(known::add);
+        access.problem().ifPresent(known::add);
         UpgradeSnapshots snapshots = new UpgradeSnapshots(
                 repositories,
                 steps.upgradeSnapshots().apply(asked),
@@ -96,7 +99,7 @@ public final class Reconciliation {
                 state.unready().of(seen, plan, now),
                 now);
         StatusAdditions additions = new RecoverySizeStatus(asked, acted, repositories)
-                .addTo(steps.additions().apply(acted, repositories));
+                .addTo(steps.additions().apply(acted, repositories)).withAdvice(access.advice());
         ReconcileResult result = state.progress()
                 .follow(acted.with(additions).withHandover(steps.handover().apply(acted, repositories)));
 

@@ -1,5 +1,7 @@
 package dev.shardwright.user;
 
+import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.api.NetworkPolicySpec;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.HttpTls.ClientAuthentication;
@@ -146,14 +148,17 @@ final class ConnectionCheck {
                         + " clientAuthentication to Optional there, or remove the realm"));
     }
 
-    /** The operator's own policy admits all clients. With spec.url, they can come through a proxy. */
+    /** Without httpFrom, the operator's own policy admits all clients. With spec.url, they can come through a proxy. */
     private Optional<ResourceFinding> whyBlocked(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
-        if (!cluster.getSpec().networkPolicy().disabled() || user.getSpec().url() != null) {
+        NetworkPolicySpec policy = cluster.getSpec().networkPolicy();
+        if ((!policy.disabled() && policy.httpFrom() == null) || user.getSpec().url() != null) {
             return Optional.empty();
         }
         String namespace = user.getMetadata().getNamespace();
         List<NetworkPolicy> all = policies.get(now);
-        Set<String> blocking = new NetworkRule(user.clusterNamespace(), namespace).blocking(all, realm.podLabels());
+        boolean isForCopy = user.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> Ownership.isKind(owner, Names.GROUP, "Migration"));
+        Set<String> blocking = new NetworkRule(user.clusterNamespace(), namespace, isForCopy).blocking(all, realm.podLabels());
         if (blocking.isEmpty()) {
             return Optional.empty();
         }
@@ -161,7 +166,7 @@ final class ConnectionCheck {
                 UserReason.BlockedByNetworkPolicy,
                 "NetworkPolicy " + ShortList.of(blocking) + " in the namespace " + user.clusterNamespace()
                         + " admits no pod of the namespace " + namespace + " to port " + Names.HTTP_PORT
-                        + " of the cluster. Allow it there, or set spec.url to an address that the application can"
-                        + " reach"));
+                        + " of the cluster. Allow it " + (policy.disabled() ? "there" : "in spec.networkPolicy.httpFrom of the cluster")
+                        + ", or set spec.url to an address that the application can reach"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -89,6 +90,7 @@ class LabelsOfAllObjectsTest {
                 revision.asRecord(cluster, pool.name()),
                 TrialPod.of(cluster, pool, node, new TrialPod.Circumstances(List.of(), false, "")),
                 DisruptionBudgets.of(cluster, "es-all", List.of("all"), DisruptionBudgets.Evictions.NONE),
+                NodeNetworkPolicy.of(cluster, "operators"),
                 Services.http(cluster),
                 Services.pool(cluster, pool),
                 ConfigMaps.bootstrap(cluster, List.of("es-all-0")),

@@ -190,6 +190,23 @@ class SecretConnectionTest {
                 .isEqualTo(ready + (ready.equals("True") ? " Available" : " BlockedByNetworkPolicy"));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            {podSelector: {matchLabels: {app: shop}}}                           | True Available
+            {podSelector: {matchLabels: {app.kubernetes.io/name: shardwright-copy}}} | False BlockedByNetworkPolicy
+            """)
+    void withHttpFromThePodsOfTheOperatorDoNotCountAsTheApplication(String peer, String ready) {
+        cluster("networkPolicy: {httpFrom: []}");
+        world.objects.policies.add(Serialization.unmarshal(
+                "---\n{metadata: {name: es-nodes}, spec: {policyTypes: [Ingress], ingress: [{from: [" + peer + "]}]}}",
+                NetworkPolicy.class));
+
+        world.apply(APP, SPEC);
+        world.pass(UserWorld.TWO_MINUTES);
+
+        assertThat(world.state(APP, "Ready")).isEqualTo(ready);
+    }
+
     @Test
     void usualClusterNeedsNoListAndOthersShareOne() {
         world.ready(APP, SPEC);

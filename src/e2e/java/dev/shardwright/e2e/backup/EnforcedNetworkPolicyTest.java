@@ -1,5 +1,7 @@
 package dev.shardwright.e2e.backup;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import static dev.shardwright.e2e.backup.MinioBackups.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The default NetworkPolicies, while a real controller enforces them. Traffic from the host of the test is always allowed. */
+/** The NetworkPolicies of the operator, while a real controller enforces them. Traffic from the host of the test is always allowed. */
 @EndToEnd
 @Isolated
 @Disturbs(Disturbance.HOSTS)
@@ -42,7 +44,7 @@ class EnforcedNetworkPolicyTest {
 
     @Test
     @DisplayName(
-            "a change, a snapshot and a drill work under the default policies, and other pods reach only what they may")
+            "a change, a snapshot and a drill work under the policies, and other pods reach only what they may")
     void workGoesOnAndOthersAreKeptOut(TestNamespaces namespaces, Operator operator, LocalKubernetes local) {
         operator.awaitReady();
         local.enforcingPolicies(() -> {
@@ -50,7 +52,7 @@ class EnforcedNetworkPolicyTest {
             new Permissions(operator, namespace).grant("drill-clusters");
             backups = MinioBackups.in(namespace);
             startClient();
-            change();
+            limitClients(change());
             backups.schedule("");
             backups.run();
             backups.awaitProtected("True", "LastRunSucceeded");
@@ -59,7 +61,7 @@ class EnforcedNetworkPolicyTest {
     }
 
     /** A second node joins by the transport port, and the first one restarts with a new address. */
-    private void change() {
+    private ClusterManifest change() {
         ClusterManifest changed = Changes.restarted(MinioBackups.manifest())
                 .with(manifest ->
                         manifest.pools().add(manifest.pool("node").deepCopy().put("name", "data")))
@@ -75,6 +77,25 @@ class EnforcedNetworkPolicyTest {
             assertThat(connects(CLIENT, node, TRANSPORT)).isFalse();
             assertThat(connects("single-data-0", node, TRANSPORT)).isTrue();
         }
+        return changed;
+    }
+
+    /** The snapshot and the drill that follow show that the operator still connects. */
+    private void limitClients(ClusterManifest running) {
+        Pod node = namespace.pod("single-node-0").orElseThrow();
+        namespace.apply(running.put("/networkPolicy", "httpFrom: [{podSelector: {matchLabels: {app: shop}}}]"));
+        backups.await("the closed port", () -> !connects(CLIENT, node, HTTP));
+        assertThat(connects("single-data-0", node, HTTP)).isTrue();
+
+        namespace
+                .client()
+                .pods()
+                .inNamespace(namespace.name())
+                .withName(CLIENT)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"app\":\"shop\"}}}");
+        backups.await("the port for the named client", () -> connects(CLIENT, node, HTTP));
+        assertThat(connects(CLIENT, node, TRANSPORT)).isFalse();
+        assertThat(Pods.uid(namespace.pod("single-node-0").orElseThrow())).isEqualTo(Pods.uid(node));
     }
 
     private void drill() {

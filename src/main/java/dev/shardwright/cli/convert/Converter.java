@@ -113,7 +113,10 @@ public final class Converter {
         input.all("Deployment", "").forEach(this::deployment);
         List<PodGroup> groups = groups();
         for (OldPods pods : oldPods) {
-            input.others(pods.document().source().namespace()).forEach(new Protections(pods, groups)::check);
+            List<Field> others = input.others(pods.document().source().namespace());
+            Protections protections = new Protections(pods, groups);
+            protections.keepClients(others);
+            others.forEach(protections::check);
             Dependents.checkResources(pods, input);
         }
         input.documents().forEach(new OtherSelectors(input, groups)::check);

@@ -1,5 +1,10 @@
 package dev.shardwright.cli.convert;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.ArrayList;
+import dev.shardwright.cli.convert.draft.ClusterDraft;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.convert.draft.OldPods;
@@ -10,7 +15,7 @@ import dev.shardwright.cli.convert.source.ValueList;
 import java.util.List;
 
 /**
- * Warns about the documents that limit access to the old pods or protect their data, where another selector would not help.
+ * Converts or warns about the documents that limit access to the old pods or protect their data, where another selector would not help.
  *
  * @param all the pods of all converted resources
  */
@@ -29,29 +34,71 @@ record Protections(OldPods pods, List<PodGroup> all) {
     }
 
     /**
+     * Sets networkPolicy.httpFrom to the clients that the NetworkPolicies admit to the old pods. Policies add up, so that
+     * needs all pods to be selected and no rule for all clients. Without any client, the input probably lacks a policy.
+     */
+    void keepClients(List<Field> documents) {
+        List<JsonNode> rules = new ArrayList<>();
+        Set<PodGroup> selected = new HashSet<>();
+        for (Field document : documents) {
+            JsonNode spec = document.peek().path("spec");
+            if (document.source().kind().equals("NetworkPolicy") && spec.isObject() && isForIngress(spec)) {
+                List<PodGroup> groups = SelectorRule.of(document.get("spec", "podSelector"), spec, pods.groups())
+                        .selected();
+                selected.addAll(groups);
+                if (!groups.isEmpty()) {
+                    spec.path("ingress").valueStream().filter(Protections::coversHttp).forEach(rules::add);
+                }
+            }
+        }
+        if (isOpened()
+                && selected.containsAll(pods.groups())
+                && !rules.isEmpty()
+                && rules.stream().noneMatch(Protections::admitsAllClients)) {
+            ObjectNode spec = pods.resource().withObjectProperty("spec");
+            spec.withArray("/networkPolicy/httpFrom")
+                    .addAll(rules.stream()
+                            .flatMap(rule -> rule.path("from").valueStream())
+                            .distinct()
+                            .toList());
+            ClusterDraft.sort(spec);
+        }
+    }
+
+    /**
      * Warns if a NetworkPolicy limits who reaches the old pods, while the operator's own policy admits all. Policies
      * add up, so the operator's own opens the port also where this one selects the new pods.
      */
     private void networkPolicy(Field field) {
         JsonNode spec = field.peek();
-        List<String> types = ValueList.of(spec.path("policyTypes"));
-        boolean limitsIngress = (types.isEmpty() || types.contains("Ingress"))
-                && spec.path("ingress").valueStream().noneMatch(Protections::admitsAllClients);
-        boolean isOpened = !pods.isKibana()
-                && !pods.resource().at("/spec/networkPolicy/disabled").asBoolean();
+        boolean limitsIngress =
+                isForIngress(spec) && spec.path("ingress").valueStream().noneMatch(Protections::admitsAllClients);
         List<String> owners =
                 SelectorRule.of(field.get("podSelector"), spec, pods.groups()).owners();
-        if (limitsIngress && isOpened && !owners.isEmpty()) {
+        if (limitsIngress && isOpened() && !owners.isEmpty()) {
             field.get("ingress")
-                    .warn("this NetworkPolicy limits who reaches the old pods, and the new ones accept all. Set"
-                            + " networkPolicy.disabled, and write a policy for " + owners.getFirst());
+                    .warn("this NetworkPolicy limits who reaches the old pods. Name the clients of the new ones in"
+                            + " networkPolicy.httpFrom");
         }
     }
 
+    private boolean isOpened() {
+        JsonNode policy = pods.resource().at("/spec/networkPolicy");
+        return !pods.isKibana() && !policy.path("disabled").asBoolean() && !policy.has("httpFrom");
+    }
+
+    private static boolean isForIngress(JsonNode spec) {
+        List<String> types = ValueList.of(spec.path("policyTypes"));
+        return types.isEmpty() || types.contains("Ingress");
+    }
+
     private static boolean admitsAllClients(JsonNode rule) {
-        return rule.path("from").isEmpty()
-                && (rule.path("ports").isEmpty()
-                        || rule.path("ports").valueStream().anyMatch(entry -> includes(entry, Names.HTTP_PORT)));
+        return rule.path("from").isEmpty() && coversHttp(rule);
+    }
+
+    private static boolean coversHttp(JsonNode rule) {
+        return rule.path("ports").isEmpty()
+                || rule.path("ports").valueStream().anyMatch(entry -> includes(entry, Names.HTTP_PORT));
     }
 
     private static boolean includes(JsonNode entry, int port) {

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.actions;
 
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Names;
@@ -32,13 +33,16 @@ final class ClusterObjects {
                 .apply(cluster));
     }
 
-    DesiredObject<NetworkPolicy> policyOfDrill(String operatorNamespace) {
+    DesiredObject<NetworkPolicy> networkPolicy(String operatorNamespace) {
+        boolean isDrill = DrillNetworkPolicy.isFor(cluster);
         return new DesiredObject<>(
                 NetworkPolicy.class,
                 origin.namespace(),
                 Names.networkPolicy(origin.name()),
-                List.of(origin, operatorNamespace),
-                () -> DrillNetworkPolicy.of(cluster, operatorNamespace));
+                List.of(origin, operatorNamespace, isDrill),
+                () -> isDrill
+                        ? DrillNetworkPolicy.of(cluster, operatorNamespace)
+                        : NodeNetworkPolicy.of(cluster, operatorNamespace));
     }
 
     DesiredObject<ConfigMap> bootstrap(List<String> offer) {

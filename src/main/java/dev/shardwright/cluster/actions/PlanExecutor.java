@@ -104,7 +104,9 @@ public final class PlanExecutor {
         Trials trials = podsCanStart ? plan.trials() : plan.trials().withoutSteps();
         failures.addAll(actions.runTrials(cluster, seen, trials, pools));
         failures.addAll(services.write(cluster, seen, AwaitedData.isMissing(cluster, seen, plan.bootstrap())));
-        followSpec(failures, cluster, Writer.AfterPods);
+        if (!limitsClients(cluster)) {
+            networkPolicy(failures, cluster);
+        }
         failures.addAll(budgets.write(cluster, seen, plan));
         boolean stale = failures.stream().anyMatch(f -> f.kind() == ApplyFailure.Kind.StaleCache);
         if (!stale) {
@@ -223,12 +225,12 @@ public final class PlanExecutor {
             Plan plan,
             Credentials credentials,
             PoolObjects pools) {
-        followSpec(failures, cluster, Writer.BeforePods);
+        followSpec(failures, cluster);
         secrets(failures, cluster, credentials, keepsKeystore(cluster, plan, credentials));
         ClusterObjects objects = new ClusterObjects(cluster);
-        if (DrillNetworkPolicy.isFor(cluster)) {
-            // Without it, no node of a drill starts.
-            apply(failures, cluster, objects.policyOfDrill(operatorNamespace));
+        if (limitsClients(cluster)) {
+            // If it is refused, no node starts with a port that is open to all.
+            networkPolicy(failures, cluster);
         }
         if (!plan.bootstrap().offer().isEmpty() && failures.isEmpty()) {
             apply(failures, cluster, objects.bootstrap(plan.bootstrap().offer()));
@@ -263,10 +265,21 @@ public final class PlanExecutor {
         }
     }
 
-    private void followSpec(List<ApplyFailure> failures, ElasticCluster cluster, Writer writer) {
-        boolean hasOwnPolicy = DrillNetworkPolicy.isFor(cluster);
-        ChildObjects.writtenBy(writer)
-                .filter(child -> !hasOwnPolicy || child.kind() != NetworkPolicy.class)
+    private static boolean limitsClients(ElasticCluster cluster) {
+        return DrillNetworkPolicy.isFor(cluster) || cluster.getSpec().networkPolicy().httpFrom() != null;
+    }
+
+    private void networkPolicy(List<ApplyFailure> failures, ElasticCluster cluster) {
+        DesiredObject<NetworkPolicy> policy = new ClusterObjects(cluster).networkPolicy(operatorNamespace);
+        if (cluster.getSpec().networkPolicy().disabled() && !DrillNetworkPolicy.isFor(cluster)) {
+            failures.addAll(actions.delete(cluster, NetworkPolicy.class, policy.name()));
+        } else {
+            apply(failures, cluster, policy);
+        }
+    }
+
+    private void followSpec(List<ApplyFailure> failures, ElasticCluster cluster) {
+        ChildObjects.writtenBy(Writer.BeforePods)
                 .forEach(child -> {
                     if (child.wanted().test(cluster.getSpec())) {
                         apply(failures, cluster, new ClusterObjects(cluster).of(child));

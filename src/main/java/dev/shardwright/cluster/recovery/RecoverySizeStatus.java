@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.recovery;
 
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.RecoveryPoint;
@@ -54,7 +55,7 @@ public record RecoverySizeStatus(ElasticCluster asked, ReconcileResult result, L
                 .message(point.message() + ". But " + found.message())
                 .action(alerts ? found.message() : point.action())
                 .build();
-        return report.withRecoveryPoint(warned).withAdvice(isCopy ? Optional.empty() : Optional.of(found.message()));
+        return report.withRecoveryPoint(warned).withAdvice(isCopy ? Optional.empty() : Optional.of(Message.of(found.message())));
     }
 
     private Optional<RecoveryShortfall> shortfall(RecoveryPoint point) {

@@ -27,8 +27,6 @@ public record ChildObject<T extends HasMetadata>(
     public enum Writer {
         /** The operator, from the spec, before the StatefulSets: pods need the object to start. */
         BeforePods,
-        /** The operator, from the spec, after the StatefulSets. */
-        AfterPods,
         /** The operator, when the plan or the credentials ask for it. */
         ByPlan,
         /** Kubernetes creates the object for a StatefulSet. */

@@ -68,14 +68,11 @@ public final class ChildObjects {
                     Service.class,
                     Names.poolService(CLUSTER, POOL),
                     "The Service for clients of one pool, if the pool has the field `service`"),
-            spec(
-                    Writer.AfterPods,
+            planned(
                     NetworkPolicy.class,
                     Names.networkPolicy(CLUSTER),
-                    "Only nodes of this cluster reach its transport port. Absent if `networkPolicy.disabled` is true."
-                            + " That of [a test restore](security.md#the-temporary-cluster-of-a-test-restore) is stricter",
-                    spec -> !spec.networkPolicy().disabled(),
-                    NodeNetworkPolicy::of),
+                    "Only nodes of this cluster reach its transport port, and `networkPolicy.httpFrom` limits the HTTP port. Absent if `networkPolicy.disabled` is true."
+                            + " That of [a test restore](security.md#the-temporary-cluster-of-a-test-restore) is stricter"),
             planned(
                     ConfigMap.class,
                     Names.bootstrap(CLUSTER),

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the backups of a cluster, and the permissions of the operator, add to its status.
+ * What the backups of a cluster, its namespace and the permissions of the operator add to its status.
  *
  * @param recoveryMessage what the recovery says, with its remedies
  * @param problem why the recovery needs a user
@@ -48,13 +48,13 @@ public record StatusAdditions(
                 recovery, recoveryMessage, Optional.of(other), problem, advice, newest, repositories);
     }
 
-    public StatusAdditions withAdvice(Optional<String> other) {
+    public StatusAdditions withAdvice(Optional<Message> other) {
         return new StatusAdditions(
                 recovery,
                 recoveryMessage,
                 recoveryPoint,
                 problem,
-                Stream.concat(advice.stream(), other.map(Message::of).stream()).toList(),
+                Stream.concat(advice.stream(), other.stream()).toList(),
                 newest,
                 repositories);
     }

@@ -1,12 +1,11 @@
 package dev.shardwright.user.plan;
 
-import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,8 +15,10 @@ import java.util.function.Predicate;
 /**
  * Decides whether NetworkPolicies keep every pod of a namespace away from the HTTP port of a cluster. The operator knows
  * neither the pods of an application nor the labels of namespaces, so a rule that depends on them may admit it.
+ *
+ * @param isForCopy whether the application is the Job of a Migration
  */
-public record NetworkRule(String clusterNamespace, String userNamespace) {
+public record NetworkRule(String clusterNamespace, String userNamespace, boolean isForCopy) {
     private static final String NAME_OF_NAMESPACE = "kubernetes.io/metadata.name";
 
     /**
@@ -45,7 +46,7 @@ public record NetworkRule(String clusterNamespace, String userNamespace) {
     }
 
     private boolean mayAdmit(NetworkPolicyIngressRule rule) {
-        return (rule.getPorts().isEmpty() || rule.getPorts().stream().anyMatch(NetworkRule::hasHttp))
+        return NodeNetworkPolicy.coversHttp(rule)
                 && (rule.getFrom().isEmpty() || rule.getFrom().stream().anyMatch(this::mayAdmit));
     }
 
@@ -53,25 +54,14 @@ public record NetworkRule(String clusterNamespace, String userNamespace) {
         if (peer.getIpBlock() != null) {
             return true;
         }
+        if (!isForCopy && NodeNetworkPolicy.isOwn(peer)) {
+            return false;
+        }
         if (peer.getNamespaceSelector() == null) {
             return userNamespace.equals(clusterNamespace);
         }
         return selects(
                 peer.getNamespaceSelector(), Map.of(NAME_OF_NAMESPACE, userNamespace), NAME_OF_NAMESPACE::equals);
-    }
-
-    private static boolean hasHttp(NetworkPolicyPort port) {
-        if (port.getProtocol() != null && !port.getProtocol().equals("TCP")) {
-            return false;
-        }
-        if (port.getPort() == null) {
-            return true;
-        }
-        if (port.getPort().getValue() instanceof Integer first) {
-            return first <= Names.HTTP_PORT
-                    && Names.HTTP_PORT <= (port.getEndPort() == null ? first : port.getEndPort());
-        }
-        return "http".equals(port.getPort().getStrVal());
     }
 
     /** @param isKnown whether it is known which value a label has. Requirements for other labels count as met */

@@ -179,6 +179,21 @@ class PreflightTest {
     }
 
     @Test
+    @DisplayName("the clients that a NetworkPolicy admits become httpFrom")
+    void keepsTheLimitOfClients() {
+        World world = quiet(Fixture.ELASTIC_CHART, true);
+        add(
+                world,
+                Kind.NETWORK_POLICY,
+                "clients",
+                "spec: {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{ipBlock: {cidr: 10.1.0.0/16}}]}]}");
+
+        world.run(Mode.DRY_RUN, false);
+
+        assertThat(world.output()).contains("httpFrom:", "10.1.0.0/16").doesNotContain("limits who reaches");
+    }
+
+    @Test
     @DisplayName("all obstacles are listed at once")
     void listsAll() {
         World world = quiet(Fixture.ELASTIC_CHART, false);

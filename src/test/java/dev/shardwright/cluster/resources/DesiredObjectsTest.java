@@ -168,7 +168,7 @@ class DesiredObjectsTest {
 
     @Test
     void networkPolicyAllowsTransportOnlyWithinTheCluster() {
-        assertThat(NodeNetworkPolicy.of(cluster)
+        assertThat(NodeNetworkPolicy.of(cluster, "operators")
                         .getSpec()
                         .getIngress()
                         .getFirst()

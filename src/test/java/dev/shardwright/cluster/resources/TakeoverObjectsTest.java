@@ -27,7 +27,7 @@ class TakeoverObjectsTest {
     }
 
     private static List<Map<String, String>> admitted(ElasticCluster cluster) {
-        return NodeNetworkPolicy.of(cluster).getSpec().getIngress().getFirst().getFrom().stream()
+        return NodeNetworkPolicy.of(cluster, "operators").getSpec().getIngress().getFirst().getFrom().stream()
                 .map(peer -> peer.getPodSelector().getMatchLabels())
                 .toList();
     }

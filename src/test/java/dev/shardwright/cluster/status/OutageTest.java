@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.base.kubernetes.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
@@ -216,7 +217,7 @@ class OutageTest extends ReconciledOverTime {
     @Test
     void noFindingHidesAnother() {
         StatusAdditions advice =
-                StatusAdditions.NONE.withAdvice(Optional.of("one")).withAdvice(Optional.of("two"));
+                StatusAdditions.NONE.withAdvice(Optional.of(Message.of("one"))).withAdvice(Optional.of(Message.of("two")));
         run(1, Scene.running("all 1 master,data"));
         assertThat(Reports.text(last.with(advice), "Stalled")).isEqualTo("False ActionRecommended: one. Also: two");
 

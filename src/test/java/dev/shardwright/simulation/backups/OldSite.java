@@ -134,7 +134,8 @@ final class OldSite extends NoKubernetes {
                 steps.additions(),
                 (result, none) -> handovers.follow(result, List.of(repository)),
                 steps.background(),
-                steps.schedules()));
+                steps.schedules(),
+ anyCluster -> List.of()));
     }
 
     /** The task belongs to the process that has started it. */

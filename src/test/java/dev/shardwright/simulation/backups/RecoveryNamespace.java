@@ -167,7 +167,8 @@ public final class RecoveryNamespace extends NoKubernetes {
                     }
                     return steps.background().follow(cluster, result, mode);
                 },
-                steps.schedules()));
+                steps.schedules(),
+ anyCluster -> List.of()));
     }
 
     /** Tells the workflows what the last reconcile of the cluster has found; empty if this process has had none. */

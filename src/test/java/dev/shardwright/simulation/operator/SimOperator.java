@@ -129,7 +129,8 @@ public final class SimOperator {
                         watch(this, result, mode);
                         return Optional.empty();
                     },
-                    cluster -> List.of()));
+                    cluster -> List.of(),
+ anyCluster -> List.of()));
             informers.lag(lag);
             monitor.hang(hanging);
         }

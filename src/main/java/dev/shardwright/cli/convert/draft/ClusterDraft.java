@@ -155,7 +155,12 @@ public final class ClusterDraft {
             FieldOrder.sort(pool.json(), POOL_ORDER);
         }
         spec().putArray("nodePools").addAll(pools.stream().map(PoolDraft::json).toList());
-        FieldOrder.sort(spec(), SPEC_ORDER);
+        sort(spec());
+    }
+
+    /** Puts the fields of a spec into the order of the output. */
+    public static void sort(ObjectNode spec) {
+        FieldOrder.sort(spec, SPEC_ORDER);
     }
 
     private PodOverlay.Target target(PoolDraft pool) {

@@ -1,5 +1,7 @@
 package dev.shardwright.cli.preview.live;
 
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConditionReason;
@@ -76,6 +78,21 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
                 findings.addUnchecked("whether the changed pods have a host: " + Rejection.message(e));
             }
         });
+    }
+
+    /** A first start can wait for networkPolicy.httpFrom. */
+    void checkClients() {
+        ElasticCluster cluster = forecast.cluster();
+        if (!forecast.seen().statefulSets().isEmpty() || cluster.getSpec().networkPolicy().httpFrom() != null) {
+            return;
+        }
+        try {
+            HttpAccessRule.decide(cluster, forecast.seen(), api.objects(NetworkPolicy.class, namespace, ""))
+                    .problem()
+                    .ifPresent(problem -> findings.addProblems(PreviewFinding.of(problem.reason(), problem.message())));
+        } catch (DeniedException e) {
+            findings.addUnchecked("whether the namespace needs spec.networkPolicy.httpFrom: " + e.getMessage());
+        }
     }
 
     /** A storage class that cannot enlarge volumes refuses a larger claim. */

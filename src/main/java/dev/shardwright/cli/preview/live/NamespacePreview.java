@@ -173,6 +173,7 @@ final class NamespacePreview {
         admission.checkPlaces(pods, new ClientKubernetesApi(kubernetes.client()));
         admission.tryLargerVolumes();
         admission.checkStorageClasses();
+        admission.checkClients();
         try {
             new ClaimCheck(
                             new ClientKubernetesApi(kubernetes.client()),

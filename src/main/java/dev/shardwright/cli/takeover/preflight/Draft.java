@@ -76,6 +76,7 @@ record Draft(ObjectNode resource, Map<String, NodeSet> pools) {
                                 EckDependent.LICENSE_ADVICE)
                         .anyMatch(warning.wayOut()::contains)
                 || warning.source().kind().equals(Kind.SERVICE.toString())
+                || warning.source().kind().equals(Kind.NETWORK_POLICY.toString())
                 || Stream.of("spec.http.service", "spec.transport.service").anyMatch(warning.field()::startsWith);
     }
 

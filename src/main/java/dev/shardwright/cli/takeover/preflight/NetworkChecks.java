@@ -49,11 +49,11 @@ final class NetworkChecks {
                 boolean limitsClients = Policies.selects(policy, Direction.Ingress, set.podLabels())
                         && Policies.rules(policy, Direction.Ingress).stream()
                                 .noneMatch(rule -> rule.peers().isEmpty() && rule.hasPort(set.httpPort(), "http"));
-                if (limitsClients) {
+                if (limitsClients && record.resource().at("/spec/networkPolicy/httpFrom").isMissingNode()) {
                     findings.change(
                             Metadata.title(policy)
                                     + " limits who reaches the old pods, and the operator's policy opens port 9200 to all."
-                                    + " To keep the limit, set spec.networkPolicy.disabled and write a policy for the new pods.");
+                                    + " To keep the limit, name the clients in spec.networkPolicy.httpFrom.");
                 }
                 if (Policies.peers(policy, Direction.Egress).stream()
                         .anyMatch(peer -> Selectors.matches(peer, set.podLabels())

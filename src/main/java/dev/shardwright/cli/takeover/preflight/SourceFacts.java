@@ -49,7 +49,7 @@ public record SourceFacts(
             objects.addAll(source.services(namespace));
             objects.addAll(namespace.all(List.of(Kind.CONFIG_MAP, Kind.SERVICE_ACCOUNT)));
         }
-        objects.addAll(namespace.all(Kind.SECRET));
+        objects.addAll(namespace.all(List.of(Kind.SECRET, Kind.NETWORK_POLICY)));
         return objects.stream().map(Json::tree).toList();
     }
 

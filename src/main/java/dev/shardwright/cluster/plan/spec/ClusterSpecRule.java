@@ -144,7 +144,7 @@ public enum ClusterSpecRule {
     }
 
     /** A resource that comes back from a backup or from Git has no status, but its volumes are there. */
-    private static boolean isNew(ElasticCluster cluster, Observation seen) {
+    static boolean isNew(ElasticCluster cluster, Observation seen) {
         return !hasFormed(cluster)
                 && !cluster.getSpec().takesOver()
                 && seen.statefulSets().isEmpty()

@@ -1,5 +1,6 @@
 package dev.shardwright.migration.documents.resources;
 
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.SecretCredentials;
@@ -42,7 +43,6 @@ public record CopyJob(Migration migration) {
 
     private static final String AUTHORITIES = "ca.crt";
     private static final String NAME_LABEL = "app.kubernetes.io/name";
-    private static final String PROGRAM = "shardwright-copy";
     private static final Set<String> PROXIES = Set.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY");
     private static final Quantity MEMORY = new Quantity("512Mi");
 
@@ -57,7 +57,7 @@ public record CopyJob(Migration migration) {
     /** The labels of its pods. */
     public Map<String, String> selector() {
         return Map.of(
-                NAME_LABEL, PROGRAM, Labels.MIGRATION, migration.getMetadata().getName());
+                NAME_LABEL, NodeNetworkPolicy.COPY, Labels.MIGRATION, migration.getMetadata().getName());
     }
 
     /** The name of the index with the orders and the progress. */
