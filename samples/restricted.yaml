@@ -1,6 +1,6 @@
-# A cluster in a namespace with the Pod Security level restricted. Privileged containers are not allowed there, so
-# vm.max_map_count cannot be set, and Elasticsearch runs without memory mapping (DisableMmap).
-# If vm.max_map_count is already set on the hosts, use AssumeConfigured to keep memory mapping.
+# A cluster in a namespace with the Pod Security level restricted. It needs no field for that: its pods get no
+# privileged container. A node uses memory mapping if vm.max_map_count of its host is at least 262144, and the
+# status names the other hosts.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -15,9 +15,6 @@ metadata:
   namespace: search-restricted
 spec:
   version: 9.5.3
-  kernel:
-    maxMapCount:
-      mode: DisableMmap
   nodePools:
     - name: all
       replicas: 1

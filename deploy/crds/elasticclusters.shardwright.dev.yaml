@@ -473,24 +473,24 @@ spec:
                         \ memory-mapped areas a process can have."
                       properties:
                         mode:
-                          default: InitContainer
-                          description: "InitContainer (default): a privileged init\
-                            \ container raises the value on the host. AssumeConfigured:\
-                            \ the value is already set on the hosts; on a host with\
-                            \ a lower value the node does not start, and the status\
+                          description: "InitContainer: a privileged init container\
+                            \ raises the value on the host. AssumeConfigured: the\
+                            \ value is already set on the hosts; on a host with a\
+                            \ lower value the node does not start, and the status\
                             \ names the host. DisableMmap: Elasticsearch does not\
-                            \ use memory mapping, which is slower; the pods have no\
-                            \ privileged container and pass the restricted Pod Security\
-                            \ level."
+                            \ use memory mapping, which is slower. Default: as InitContainer\
+                            \ if the namespace allows that. Otherwise the pods have\
+                            \ no privilege, and each uses memory mapping if its host\
+                            \ has 262144."
                           enum:
                             - AssumeConfigured
                             - DisableMmap
                             - InitContainer
                           type: string
                         value:
-                          default: 262144
-                          description: The lowest value that a host must have. A higher
-                            value is not changed.
+                          description: "The lowest value that a host must have. A\
+                            \ higher value is not changed. Default: 1048576 for the\
+                            \ init container, and 262144 with AssumeConfigured."
                           maximum: 2147483647
                           minimum: 65530
                           type: integer

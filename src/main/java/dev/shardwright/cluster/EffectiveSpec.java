@@ -1,5 +1,6 @@
 package dev.shardwright.cluster;
 
+import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -42,12 +43,14 @@ public record EffectiveSpec(ElasticCluster cluster) {
         }
 
         /**
-         * The second stage: quantities in the notation of existing revisions, and the AWS region for new revisions.
+         * The second stage: quantities in the notation of existing revisions, the AWS region for new revisions, and a
+         * privileged init container that the stored revision lacks.
          *
          * @param seen includes the generation of the secure settings
          */
         public EffectiveSpec complete(Observation seen) {
-            return new EffectiveSpec(identities.withRegion(QuantityNotation.normalize(cluster, seen), seen));
+            ElasticCluster whole = identities.withRegion(QuantityNotation.normalize(cluster, seen), seen);
+            return new EffectiveSpec(PodPrivilegeRule.withRequestedContainer(whole, seen));
         }
     }
 

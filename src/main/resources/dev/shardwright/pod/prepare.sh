@@ -93,6 +93,12 @@ logger.termination.appenderRef.termination.ref = termination
 X
 
 install -m 0640 "$revision"/elasticsearch.yml "$config"/elasticsearch.yml
+# Without the privileged init container, the host decides: below this value, a node with memory mapping does not start.
+mmap=
+if [ -n "${MMAP_NEEDS:-}" ] && [ "$(cat /proc/sys/vm/max_map_count || echo 0)" -lt "$MMAP_NEEDS" ]; then
+  printf '\nnode.store.allow_mmap: false\n' >>"$config"/elasticsearch.yml
+  mmap=',"mmap":false'
+fi
 # A node does not start with two native realms, or with two realms of one name. envFrom can have such a realm.
 if [ -f "$revision"/native-realm.yml ] &&
   ! grep -qiE '^[^=]*xpack[._]security[._]authc[._]realms[._](native[._]|[^=]*default_+native)' <<<"$(env)"; then
@@ -179,4 +185,4 @@ if [ -s "$bootstrap"/initialMasterNodes ]; then
 elif [ "$state" = empty ]; then
   printf unoffered >"$marker"
 fi
-echo "{\"data\":\"$state\",\"offer\":\"$offer\"}" >/dev/termination-log
+echo "{\"data\":\"$state\",\"offer\":\"$offer\"$mmap}" >/dev/termination-log

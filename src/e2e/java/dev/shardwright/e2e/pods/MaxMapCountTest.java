@@ -34,6 +34,7 @@ class MaxMapCountTest {
     private static final String FILE = "/proc/sys/vm/max_map_count";
     private static final String TOO_LOW = "65530";
     private static final String ENOUGH = "262144";
+    private static final String RAISED = "1048576";
 
     private final Map<String, String> before = new TreeMap<>();
 
@@ -59,9 +60,25 @@ class MaxMapCountTest {
                 .apply(ClusterManifest.load("single"))
                 .awaitGreen();
 
-        assertThat(cluster.file("single-node-0", FILE).trim()).isEqualTo(ENOUGH);
+        assertThat(cluster.file("single-node-0", FILE).trim()).isEqualTo(RAISED);
         String node = cluster.pods().getFirst().getSpec().getNodeName();
-        assertThat(hosts.run(node, "cat " + FILE).trim()).isEqualTo(ENOUGH);
+        assertThat(hosts.run(node, "cat " + FILE).trim()).isEqualTo(RAISED);
+        cluster.namespace().delete();
+    }
+
+    @Test
+    @DisplayName("vm.max_map_count too low in a restricted namespace: the node runs, and the status names its host")
+    void withoutMemoryMapping(TestNamespaces namespaces, Hosts hosts) {
+        Cluster cluster = namespaces
+                .open("map-count")
+                .enforce("restricted")
+                .apply(ClusterManifest.load("single"))
+                .awaitGreen();
+
+        String node = cluster.pods().getFirst().getSpec().getNodeName();
+        assertThat(hosts.run(node, "cat " + FILE).trim()).isEqualTo(TOO_LOW);
+        assertThat(cluster.await("Stalled", "False", Duration.ofMinutes(1)).getMessage())
+                .contains("without memory mapping", node);
         cluster.namespace().delete();
     }
 

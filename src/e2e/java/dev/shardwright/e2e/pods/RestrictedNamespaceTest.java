@@ -17,24 +17,29 @@ import org.junit.jupiter.api.Test;
 @Order(EndToEnd.SHORT + 6)
 @DisplayName("Restricted namespace")
 class RestrictedNamespaceTest {
-    private static final String WITHOUT_MMAP = "maxMapCount: {mode: DisableMmap}";
-
     @Test
-    @DisplayName("restricted namespace: a cluster without memory mapping runs")
+    @DisplayName("restricted namespace: a manifest without a kernel mode runs")
     void oneNode(TestNamespaces namespaces) {
         Cluster cluster = namespaces
                 .open("restricted")
                 .enforce("restricted")
-                .apply(ClusterManifest.load("single").put("/kernel", WITHOUT_MMAP))
+                .apply(ClusterManifest.load("single"))
                 .awaitGreen();
 
         assertThat(cluster.elastic().nodes()).hasSize(1);
+        long ofHost = Long.parseLong(
+                cluster.file("single-node-0", "/proc/sys/vm/max_map_count").trim());
+        String settings = cluster.file("single-node-0", "/usr/share/elasticsearch/config/elasticsearch.yml");
+        assertThat(settings.contains("allow_mmap")).isEqualTo(ofHost < 262_144);
     }
 
     @Test
-    @DisplayName("restricted namespace: a cluster that needs the privileged init container reports Stalled")
+    @DisplayName("restricted namespace: a cluster that asks for the privileged init container reports Stalled")
     void refusedAndExplained(TestNamespaces namespaces) {
-        Cluster cluster = namespaces.open("restricted").enforce("restricted").apply(ClusterManifest.load("single"));
+        Cluster cluster = namespaces
+                .open("restricted")
+                .enforce("restricted")
+                .apply(ClusterManifest.load("single").put("/kernel", "maxMapCount: {mode: InitContainer}"));
 
         Condition stalled = cluster.await("Stalled", "True", Duration.ofMinutes(2));
 

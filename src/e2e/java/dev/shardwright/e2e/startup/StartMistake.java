@@ -120,10 +120,12 @@ public record StartMistake(
                             "{apiVersion: v1, kind: LimitRange, metadata: {name: small}, spec: {limits: [{type: Container, max: {memory: 600Mi}}]}}"),
                     "maximum memory usage per Container is 600Mi",
                     "LimitRange"),
-            namespace(
+            new StartMistake(
                     "a privileged container under Pod Security",
                     namespace -> namespace.enforce("restricted"),
-                    "violates PodSecurity.*privileged",
+                    (manifest, pool) -> manifest.put("/kernel/maxMapCount/mode", "InitContainer")
+                            .put("/update/restartTrigger", "again"),
+                    "forbids the privileged init container",
                     "spec.kernel.maxMapCount.mode"),
             pod(
                     "a missing service account",

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.actions;
 
+import dev.shardwright.cluster.trial.Admission;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.base.kubernetes.DecisionLog;
@@ -81,6 +82,11 @@ public final class KubernetesActions {
                     });
         }
         return failures;
+    }
+
+    /** Why Kubernetes would refuse a pod; empty if it accepts it. */
+    Optional<String> refusal(Pod pod) {
+        return new Admission(api).dryRun(pod);
     }
 
     /** Does the steps of the trials, with the revisions that the spec requires. */

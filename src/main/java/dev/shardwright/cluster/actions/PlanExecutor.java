@@ -77,8 +77,7 @@ public final class PlanExecutor {
         if (!plan.mayAct()) {
             return withoutSpec(cluster, seen, plan, credentials);
         }
-        PoolObjects pools = pools(cluster, seen, plan);
-        List<ApplyFailure> failures = new ArrayList<>(dryRun(cluster, plan, pools));
+        List<ApplyFailure> failures = new ArrayList<>(dryRun(cluster, plan, pools(cluster, seen, plan)));
         if (!failures.isEmpty()) {
             failures.addAll(withoutSpec(cluster, seen, plan, credentials));
             return List.copyOf(failures);
@@ -88,6 +87,8 @@ public final class PlanExecutor {
             // A new cluster is not created with only some of its pools.
             failures.addAll(foreign.values());
         }
+        // The revisions of the dry run are not used: a pod is refused until its service account exists.
+        PoolObjects pools = pools(cluster, seen, plan);
         // Pods need all of these to start. A first master node that starts before the bootstrap offer exists would not
         // use it.
         applyPrerequisites(failures, cluster, seen, plan, credentials, pools);
@@ -125,7 +126,7 @@ public final class PlanExecutor {
     }
 
     private PoolObjects pools(ElasticCluster cluster, Observation seen, Plan plan) {
-        return new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry);
+        return new PoolObjects(cluster, seen, plan.bootstrap().isOver(), registry, actions::refusal);
     }
 
     /** The steps while the spec is not applied. Kubernetes still evicts pods, and starts them on other hosts. */
@@ -238,9 +239,11 @@ public final class PlanExecutor {
         if (cluster.getSpec().placement().zoneKey() != null) {
             apply(failures, cluster, objects.zones(seen.zones()));
         }
-        plan.pools().stream()
+        if (failures.isEmpty()) {
+            plan.pools().stream()
                 .flatMap(target -> pools.revision(target).stream())
                 .forEach(revision -> apply(failures, cluster, revision));
+        }
         plan.pools().stream()
                 .flatMap(target -> pools.missingFiles(target).stream())
                 .forEach(files -> apply(failures, cluster, files));

@@ -1,5 +1,9 @@
 package dev.shardwright.cluster.actions;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.function.Function;
+import dev.shardwright.cluster.resources.NodePod;
+import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePool;
@@ -30,6 +34,7 @@ final class PoolObjects {
     private final Observation seen;
     private final boolean formed;
     private final String registry;
+    private final Function<Pod, Optional<String>> refusal;
     private final OwnerSpec origin;
     private final Map<String, Revision> revisions = new HashMap<>();
 
@@ -38,8 +43,10 @@ final class PoolObjects {
      *
      * @param formed whether the cluster has formed, and nothing of that is left to do
      * @param registry the registry of the official images
+     * @param refusal why Kubernetes refuses a pod in a dry run; empty if it accepts it
      */
-    PoolObjects(ElasticCluster cluster, Observation seen, boolean formed, String registry) {
+    PoolObjects(ElasticCluster cluster, Observation seen, boolean formed, String registry, Function<Pod, Optional<String>> refusal) {
+        this.refusal = refusal;
         this.cluster = cluster;
         this.seen = seen;
         this.formed = formed;
@@ -150,11 +157,13 @@ final class PoolObjects {
 
     /** ControllerRevision and StatefulSet of a pool are created from the same revision. */
     Revision revision(NodePool pool) {
-        return revisions.computeIfAbsent(
-                pool.name(),
-                name -> Revision.of(
+        return revisions.computeIfAbsent(pool.name(), name -> {
+            Revision revision = Revision.of(
                         cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)
-                                .map(SuspendedPod::removeFrom)));
+                                .map(SuspendedPod::removeFrom));
+            return PodPrivilegeRule.fit(
+                    cluster, pool, seen, revision, tried -> refusal.apply(NodePod.unowned(cluster, pool, tried)));
+        });
     }
 
     private String revisionName(PoolTarget target) {

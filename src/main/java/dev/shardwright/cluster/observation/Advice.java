@@ -21,9 +21,9 @@ public final class Advice {
     private static final String CONFIG = "spec.config or nodePools[].config";
 
     /** Policies also name this container for its image or its resources. OpenShift and Kyverno name only its position. */
-    private static final String PRIVILEGED_CONTAINER_REFUSED =
+    private static final Pattern PRIVILEGED_CONTAINER_REFUSED = Pattern.compile(
             "(?s)^(?=.*(PodSecurity|privilege|securityContext|as.?(non.?)?root))(?=.*(forbid|denied|violat|refuse))"
-                    + ".*(" + Names.MAX_MAP_COUNT_CONTAINER + "|initContainers\\W0\\W+(securityContext\\W)?privileged)";
+                    + ".*(" + Names.MAX_MAP_COUNT_CONTAINER + "|initContainers\\W0\\W+(securityContext\\W)?privileged)", Pattern.CASE_INSENSITIVE);
 
     private static final List<Entry> FOR_ELASTICSEARCH = List.of(
             new Entry("^log4j2.properties", "Correct the file, or remove its mount from the podTemplate"),
@@ -71,10 +71,6 @@ public final class Advice {
             new Entry(
                     "usage per (Container|Pod)|limit to request ratio",
                     "Change nodePools[].resources, or the LimitRange"),
-            new Entry(
-                    PRIVILEGED_CONTAINER_REFUSED,
-                    "This namespace forbids the privileged init container: set spec.kernel.maxMapCount.mode to"
-                            + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts"),
             new Entry("violates PodSecurity", "Correct the podTemplate, or use a namespace that allows this"),
             new Entry(
                     "(secret|configmap|serviceaccount|persistentvolumeclaim) \"[^\"]*\" not found|no PriorityClass",
@@ -101,7 +97,17 @@ public final class Advice {
 
     /** A message of Kubernetes, followed by what to do if that is known. */
     public static String after(String cause) {
-        return find(FOR_KUBERNETES, cause).map(advice -> join(cause, advice)).orElse(cause);
+        return ofRefusedPrivilege(cause)
+                .or(() -> find(FOR_KUBERNETES, cause).map(advice -> join(cause, advice)))
+                .orElse(cause);
+    }
+
+    /** What to do if the privileged init container is refused. It comes first, because such a refusal is long. */
+    public static Optional<String> ofRefusedPrivilege(String cause) {
+        return PRIVILEGED_CONTAINER_REFUSED.matcher(cause).find()
+                ? Optional.of("the namespace forbids the privileged init container. Set spec.kernel.maxMapCount.mode to"
+                        + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts. " + cause)
+                : Optional.empty();
     }
 
     /** Joins a cause and its advice as two sentences. */

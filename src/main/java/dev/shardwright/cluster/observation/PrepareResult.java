@@ -26,6 +26,15 @@ public record PrepareResult(boolean dataEmpty, Offer offer) {
 
     /** The report of a pod; empty if there is none yet or it is not valid. */
     public static Optional<PrepareResult> of(Pod pod) {
+        return report(pod).flatMap(PrepareResult::read);
+    }
+
+    /** Whether a pod has turned off memory mapping, because vm.max_map_count of its host is too low. */
+    public static boolean lacksMemoryMapping(Pod pod) {
+        return report(pod).filter(json -> !json.path("mmap").asBoolean(true)).isPresent();
+    }
+
+    private static Optional<JsonNode> report(Pod pod) {
         if (pod.getStatus() == null || pod.getStatus().getInitContainerStatuses() == null) {
             return Optional.empty();
         }
@@ -36,8 +45,7 @@ public record PrepareResult(boolean dataEmpty, Offer offer) {
                 .filter(t -> t.getExitCode() != null && t.getExitCode() == 0)
                 .findFirst()
                 .map(ContainerStateTerminated::getMessage)
-                .flatMap(Json::parse)
-                .flatMap(PrepareResult::read);
+                .flatMap(Json::parse);
     }
 
     private static Optional<PrepareResult> read(JsonNode json) {

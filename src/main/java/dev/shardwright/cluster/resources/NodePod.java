@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.resources;
 
+import java.util.List;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.kubernetes.Names;
@@ -18,6 +19,14 @@ public final class NodePod {
     public static final Set<String> LABELS_OF_STATEFUL_SET = Set.of(NAME_LABEL, INDEX_LABEL);
 
     private NodePod() {}
+
+    /** The pod without an owner, for a dry run before its StatefulSet exists. */
+    public static Pod unowned(ElasticCluster cluster, NodePool pool, Revision revision) {
+        StatefulSet set = PoolStatefulSet.of(cluster, pool, revision, 1, Optional.empty(), Optional.empty());
+        Pod pod = of(cluster, pool, revision, set);
+        pod.getMetadata().setOwnerReferences(List.of());
+        return pod;
+    }
 
     /** @param set the existing StatefulSet, which becomes its owner */
     public static Pod of(ElasticCluster cluster, NodePool pool, Revision revision, StatefulSet set) {

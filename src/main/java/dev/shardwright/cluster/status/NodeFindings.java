@@ -1,5 +1,9 @@
 package dev.shardwright.cluster.status;
 
+import dev.shardwright.base.util.ShortList;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.cluster.observation.PrepareResult;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.NodePlanStatus;
 import dev.shardwright.base.kubernetes.Timestamps;
@@ -15,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Nodes that do not start, do not become ready, or elect no master. */
+/** Nodes that do not start, do not become ready, elect no master, or start without memory mapping. */
 final class NodeFindings {
 
     /** If kept volumes do not lead to an elected master within this time, waiting does not help. */
@@ -101,6 +105,24 @@ final class NodeFindings {
                     return Optional.of(reported ? Finding.AT_ONCE : since.plus(READINESS));
                 },
                 nodes -> ConditionMessages.unready(nodes, report));
+    }
+
+    static Stream<Finding> withoutMemoryMapping(ReconcileResult report) {
+        List<String> hosts = report.seen().pods().stream()
+                .filter(PrepareResult::lacksMemoryMapping)
+                .map(pod -> pod.getSpec().getNodeName())
+                .distinct()
+                .sorted()
+                .toList();
+        if (hosts.isEmpty()) {
+            return Stream.empty();
+        }
+        return Finding.advice(Stream.of(Message.of(
+                "vm.max_map_count was below " + MaxMapCount.NEEDED + " on " + ShortList.of(hosts)
+                        + ", so the nodes there run without memory mapping, which makes reads slower",
+                "Set it to " + MaxMapCount.RECOMMENDED + " on these hosts. To accept slower reads on all nodes, set"
+                        + " spec.kernel.maxMapCount.mode to DisableMmap",
+                report.remedies().plugin("When the hosts have the value, restart the nodes one by one", "restart"))));
     }
 
     /** Without a master or a primary shard, no node is removed, and the one that is down may have what is missing. */

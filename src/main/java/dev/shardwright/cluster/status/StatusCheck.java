@@ -64,6 +64,7 @@ enum StatusCheck {
     Disruption(Kind.WAIT, Outage::current),
     WordLists(Kind.ADVICE, WordListFindings::advice),
     LongStart(Kind.ADVICE, NodeStarts::slow),
+    MemoryMapping(Kind.ADVICE, NodeFindings::withoutMemoryMapping),
     LateAnswers(Kind.ADVICE, SlowMaster::of),
     RepeatedResize(Kind.ADVICE, KubernetesWaits::repeatedResize),
     SkippedSnapshot(Kind.ADVICE, UpgradeFindings::skipped),

@@ -34,7 +34,7 @@ public final class Admission {
 
     private final KubernetesApi api;
 
-    Admission(KubernetesApi api) {
+    public Admission(KubernetesApi api) {
         this.api = api;
     }
 
@@ -96,8 +96,8 @@ public final class Admission {
         return dryRun(pod).map(QuotaUsage::isRefusal).orElse(true);
     }
 
-    /** The API server finds that the name is taken only after admission has accepted the pod. */
-    private Optional<String> dryRun(Pod pod) {
+    /** Why a pod is refused. The API server finds that the name is taken only after admission has accepted the pod. */
+    public Optional<String> dryRun(Pod pod) {
         try {
             api.dryRunCreation(pod);
             return Optional.empty();

@@ -240,6 +240,11 @@ class MovingPodsTest {
     /** An API server and a cache that store only budgets and zones. */
     private final class Kubernetes extends NoKubernetes implements Children {
         @Override
+        public <T extends HasMetadata> T dryRunCreation(T object) {
+            return object;
+        }
+
+        @Override
         public <T extends HasMetadata> T apply(T object) {
             String name = object.getMetadata().getName();
             if (object instanceof PodDisruptionBudget budget) {

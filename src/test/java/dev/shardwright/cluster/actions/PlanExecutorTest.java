@@ -188,6 +188,11 @@ class PlanExecutorTest {
     /** An API server and a cache that store only Secrets and the StatefulSet of the pool data. */
     private final class Kubernetes extends NoKubernetes implements Children {
         @Override
+        public <T extends HasMetadata> T dryRunCreation(T object) {
+            return object;
+        }
+
+        @Override
         public <T extends HasMetadata> T apply(T object) {
             if (object instanceof NetworkPolicy policy) {
                 policies.add(policy);

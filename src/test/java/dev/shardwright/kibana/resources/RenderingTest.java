@@ -303,7 +303,7 @@ class RenderingTest {
                 "https://es-http.ns.svc:9200", List.of("ca", pem), false, Optional.ofNullable(name), client));
     }
 
-    private KibanaInputs inputs() {
+    KibanaInputs inputs() {
         return inputs(new Connection("https://es-http.ns.svc:9200", List.of("ca"), true, client));
     }
 

@@ -80,6 +80,7 @@ public enum Checklist {
 
     // No manifest shows the following.
     VolumesNotRetained,
+    LowMaxMapCount,
     NoAlerts,
     NoCopyOfAuthority,
     NoCopyOfKibanaKeys,

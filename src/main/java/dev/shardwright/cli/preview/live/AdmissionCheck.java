@@ -1,5 +1,8 @@
 package dev.shardwright.cli.preview.live;
 
+import dev.shardwright.cluster.observation.Advice;
+import dev.shardwright.api.MaxMapCount;
+import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,14 +24,12 @@ import dev.shardwright.cli.preview.live.ApiServer.DeniedException;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.resources.NodePod;
-import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.revision.Revision;
 import dev.shardwright.cluster.trial.Admission;
 import dev.shardwright.cluster.trial.PlaceCheck;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
@@ -41,7 +42,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Asks whether Kubernetes accepts the pods and the volume claims that a plan needs. */
-record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings) {
+record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings, Map<Pod, ObjectNode> admitted) {
+
+    AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings) {
+        this(forecast, namespace, api, findings, new HashMap<>());
+    }
     /** The pod of each pool that starts nodes, with the defaults of admission if the API server has returned it. */
     Map<String, PodSpec> tryPods(String registry) {
         Map<String, PodSpec> pods = new HashMap<>();
@@ -50,12 +55,10 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
                     .anyMatch(node -> node.pool().equals(pool.name()));
             if (starts) {
                 Pod pod = pod(pool, registry);
-                JsonNode json = api.json(pod);
-                Supplier<ObjectNode> dryRun = () -> api.tryCreate(Resources.of(Pod.class, namespace), json);
-                Pod admitted = attempt(field(pool), "its pods", Admission::isForAllClients, dryRun)
+                Pod completed = attempt(field(pool), "its pods", Admission::isForAllClients, () -> tryCreate(pod))
                         .map(answer -> api.typed(answer, Pod.class))
                         .orElse(pod);
-                pods.put(pool.name(), admitted.getSpec());
+                pods.put(pool.name(), completed.getSpec());
             }
         }
         return pods;
@@ -153,13 +156,14 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
             findings.addUnchecked(
                     "whether Kubernetes accepts " + what + ": " + e.getMessage() + ", which a dry run needs too");
         } catch (KubernetesClientException e) {
-            String message = Rejection.message(e).replaceFirst("^\\S+ \"[^\"]*\" is (forbidden|invalid): ", "");
+            String message = withoutName(e);
             if (!Rejection.is(e)) {
                 findings.addUnchecked("whether Kubernetes accepts " + what + ": " + message);
             } else if (QuotaUsage.isRefusal(message)) {
                 return Optional.empty();
             } else if (isCertain.test(Rejection.message(e))) {
-                String text = field + ": Kubernetes refuses " + what + ": " + message;
+                String refusal = "Kubernetes refuses " + what + ": " + message;
+                String text = field + ": " + Advice.ofRefusedPrivilege(refusal).orElse(refusal);
                 findings.addProblems(PreviewFinding.of(ConditionReason.Rejected, text));
             } else {
                 String text = field + ": a policy refuses " + what + " when you create them: " + message;
@@ -171,7 +175,6 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
 
     private Pod pod(NodePool pool, String registry) {
         ElasticCluster cluster = forecast.cluster();
-        String name = cluster.getMetadata().getName();
         Observation seen = forecast.seen();
         Revision revision = Revision.of(
                 cluster,
@@ -179,19 +182,47 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
                 seen.secureSettings(),
                 registry,
                 digest -> seen.frozenTemplate(cluster, pool.name(), digest));
-        StatefulSet set = seen.statefulSet(pool.name())
-                .orElseGet(() -> PoolStatefulSet.of(cluster, pool, revision, 1, Optional.empty(), Optional.empty()));
-        Pod pod = NodePod.of(cluster, pool, revision, set);
-        // With a free name, the answer is the admitted pod. The owner may not exist yet.
+        Revision fitted = PodPrivilegeRule.fit(cluster, pool, seen, revision, tried -> refusal(pod(pool, tried)));
+        if (!fitted.equals(revision) && refusal(pod(pool, fitted)).isEmpty()) {
+            findings.addNotes(field(pool) + ": the namespace refuses the init container for vm.max_map_count, so the pods"
+                    + " run without privilege. On a host with less than " + MaxMapCount.NEEDED + ", reads are slower");
+        }
+        return pod(pool, fitted);
+    }
+
+    private Pod pod(NodePool pool, Revision revision) {
+        Pod pod = NodePod.unowned(forecast.cluster(), pool, revision);
+        // With a free name, the answer is the admitted pod.
         pod.getMetadata().setGenerateName(pod.getMetadata().getName() + "-");
         pod.getMetadata().setName(null);
-        pod.getMetadata().setOwnerReferences(List.of());
         // The operator creates this account before the first pod.
-        if (Names.serviceAccount(name).equals(pod.getSpec().getServiceAccountName())
-                && seen.statefulSets().isEmpty()) {
+        String account = Names.serviceAccount(forecast.cluster().getMetadata().getName());
+        if (account.equals(pod.getSpec().getServiceAccountName())
+                && forecast.seen().statefulSets().isEmpty()) {
             pod.getSpec().setServiceAccountName("default");
         }
         return pod;
+    }
+
+    /** Any failure counts, because the dry run of the chosen pod reports it. */
+    private Optional<String> refusal(Pod pod) {
+        try {
+            tryCreate(pod);
+            return Optional.empty();
+        } catch (DeniedException e) {
+            return Optional.of(e.getMessage());
+        } catch (KubernetesClientException e) {
+            return Optional.of(withoutName(e));
+        }
+    }
+
+    /** The same pod is sent only once. */
+    private ObjectNode tryCreate(Pod pod) {
+        return admitted.computeIfAbsent(pod, any -> api.tryCreate(Resources.of(Pod.class, namespace), api.json(pod)));
+    }
+
+    private static String withoutName(KubernetesClientException e) {
+        return Rejection.message(e).replaceFirst("^\\S+ \"[^\"]*\" is (forbidden|invalid): ", "");
     }
 
     private static String field(NodePool pool) {

@@ -49,7 +49,10 @@ final class NetworkChecks {
                 boolean limitsClients = Policies.selects(policy, Direction.Ingress, set.podLabels())
                         && Policies.rules(policy, Direction.Ingress).stream()
                                 .noneMatch(rule -> rule.peers().isEmpty() && rule.hasPort(set.httpPort(), "http"));
-                if (limitsClients && record.resource().at("/spec/networkPolicy/httpFrom").isMissingNode()) {
+                if (limitsClients && record.resource().at("/spec/networkPolicy").has("httpFrom")) {
+                    findings.note("The new pods admit these clients to port 9200, by spec.networkPolicy.httpFrom: "
+                            + record.resource().at("/spec/networkPolicy/httpFrom") + ".");
+                } else if (limitsClients) {
                     findings.change(
                             Metadata.title(policy)
                                     + " limits who reaches the old pods, and the operator's policy opens port 9200 to all."

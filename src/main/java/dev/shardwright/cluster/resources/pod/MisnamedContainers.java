@@ -3,7 +3,6 @@ package dev.shardwright.cluster.resources.pod;
 import static dev.shardwright.base.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
-import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.base.kubernetes.Names;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -56,7 +55,7 @@ public final class MisnamedContainers {
             return Optional.of("spec.plugins is empty");
         }
         if (name.equals(Names.MAX_MAP_COUNT_CONTAINER)
-                && cluster.getSpec().kernel().maxMapCount().mode() != MaxMapCount.Mode.InitContainer) {
+                && !cluster.getSpec().kernel().maxMapCount().raises()) {
             return Optional.of("spec.kernel.maxMapCount.mode is not InitContainer");
         }
         boolean isLast = name.equals(LastInitContainer.name(KeystoreCheck.SCRIPT))

@@ -39,8 +39,8 @@ public final class PodTemplate {
         List<Container> init = new ArrayList<>();
         MaxMapCount maxMapCount = cluster.getSpec().kernel().maxMapCount();
         ResourceRequirements resources = InitResources.of(Heap.resources(pool));
-        if (maxMapCount.mode() == MaxMapCount.Mode.InitContainer) {
-            init.add(raiseMaxMapCount(image, maxMapCount.value(), resources));
+        if (maxMapCount.raises()) {
+            init.add(raiseMaxMapCount(image, maxMapCount.lowest(), resources));
         }
         init.add(prepare(cluster, image, volumes, resources));
         if (!cluster.getSpec().plugins().isEmpty()) {
@@ -76,6 +76,24 @@ public final class PodTemplate {
                 .withInitContainers(init)
                 .withContainers(elasticsearch(cluster, pool, image, volumes))
                 .withVolumes(volumes.volumes())
+                .endSpec()
+                .build();
+    }
+
+    /** Whether a template has the privileged init container. */
+    public static boolean raisesMaxMapCount(PodTemplateSpec template) {
+        return template.getSpec().getInitContainers().stream()
+                .anyMatch(container -> Names.MAX_MAP_COUNT_CONTAINER.equals(container.getName()));
+    }
+
+    /** The template without that container. Each of its pods uses memory mapping only if its host allows it. */
+    public static PodTemplateSpec withoutPrivilege(PodTemplateSpec template) {
+        return new PodTemplateSpecBuilder(template)
+                .editSpec()
+                .removeMatchingFromInitContainers(container -> Names.MAX_MAP_COUNT_CONTAINER.equals(container.getName()))
+                .editMatchingInitContainer(container -> Names.PREPARE_CONTAINER.equals(container.getName()))
+                .addToEnv(new EnvVar("MMAP_NEEDS", String.valueOf(MaxMapCount.NEEDED), null))
+                .endInitContainer()
                 .endSpec()
                 .build();
     }
@@ -123,7 +141,7 @@ public final class PodTemplate {
         env.add(field("NODE_NAME", "spec.nodeName"));
         MaxMapCount maxMapCount = cluster.getSpec().kernel().maxMapCount();
         if (maxMapCount.mode() == MaxMapCount.Mode.AssumeConfigured) {
-            env.add(new EnvVar("MIN_MAP_COUNT", String.valueOf(maxMapCount.value()), null));
+            env.add(new EnvVar("MIN_MAP_COUNT", String.valueOf(maxMapCount.lowest()), null));
         }
         String zoneKey = cluster.getSpec().placement().zoneKey();
         if (zoneKey != null) {

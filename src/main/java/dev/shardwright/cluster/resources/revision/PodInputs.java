@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.resources.revision;
 
+import java.util.Objects;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpTls.ClientAuthentication;
@@ -80,7 +82,7 @@ public record PodInputs(
                 pool.config(),
                 pool.podTemplate(),
                 spec.placement(),
-                spec.kernel(),
+                inDigest(spec.kernel().maxMapCount()),
                 spec.http().tls().disabled(),
                 secureSettings.isPresent() ? secureSettings.getAsInt() : null,
                 spec.update().restartTrigger(),
@@ -88,6 +90,13 @@ public record PodInputs(
                 spec.podUser() == PodUser.Image ? null : spec.podUser(),
                 spec.update().stopDelaySeconds(),
                 spec.http().tls().asksClients() ? spec.http().tls().clientAuthentication() : null);
+    }
+
+    /** An unset field has the value with which existing revisions are named, whatever a new revision does without it. */
+    private static Kernel inDigest(MaxMapCount count) {
+        return new Kernel(new MaxMapCount(
+                Objects.requireNonNullElse(count.mode(), MaxMapCount.Mode.InitContainer),
+                Objects.requireNonNullElse(count.value(), MaxMapCount.NEEDED)));
     }
 
     /** The pool with these settings. It has no storage: its StatefulSet exists, and keeps its volume claim template. */

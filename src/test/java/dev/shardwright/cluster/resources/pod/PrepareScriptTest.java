@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.resources.pod;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -248,6 +250,16 @@ class PrepareScriptTest {
         assertThat(data.resolve(".shardwright-bootstrap")).doesNotExist();
         environment.put("MIN_MAP_COUNT", "65530");
         assertThat(run()).contains("empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65530, false", "262143, false", "262144, true", "1048576, true"})
+    void podWithoutPrivilegeMapsMemoryOnlyIfItsHostAllowsIt(String ofHost, boolean maps) throws Exception {
+        Files.writeString(root.resolve("proc/sys/vm/max_map_count"), ofHost + "\n");
+        environment.put("MMAP_NEEDS", "262144");
+
+        assertThat(run().contains("\"mmap\":false")).isEqualTo(!maps);
+        assertThat(yml().contains("\nnode.store.allow_mmap: false\n")).isEqualTo(!maps);
     }
 
     /** Variables from envFrom are known only in the pod. */
