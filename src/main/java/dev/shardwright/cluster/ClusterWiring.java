@@ -1,12 +1,12 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.connection.directory.ClusterDirectory;
 import dev.shardwright.base.elasticsearch.analysis.HttpAnalysis;
 import dev.shardwright.base.elasticsearch.license.HttpLicense;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.OperatorSettings;
 import dev.shardwright.base.kubernetes.OptionalPermission;
 import dev.shardwright.base.kubernetes.apply.Applier;
@@ -183,7 +183,7 @@ final class ClusterWiring implements AutoCloseable {
                 },
                 watches,
                 references::schedules,
- policies::of);
+                policies::of);
         reconciliation = new Reconciliation(steps, this::plan);
     }
 

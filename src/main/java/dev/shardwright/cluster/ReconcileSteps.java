@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
@@ -15,6 +14,7 @@ import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.CredentialsManager;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.cluster.status.StatusAdditions;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,7 +45,7 @@ public record ReconcileSteps(
         BiFunction<ReconcileResult, List<SnapshotRepository>, Optional<HandoverProgress>> handover,
         Background background,
         Function<ElasticCluster, List<SnapshotSchedule>> schedules,
- Function<ElasticCluster, List<NetworkPolicy>> networkPolicies) {
+        Function<ElasticCluster, List<NetworkPolicy>> networkPolicies) {
 
     public interface CredentialsSource {
         /** The desired credentials, based on the existing ones. */

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
@@ -11,6 +10,7 @@ import dev.shardwright.cluster.observation.polls.ElasticsearchMonitor.PollMode;
 import dev.shardwright.cluster.plan.Plan;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import dev.shardwright.cluster.plan.spec.PendingUpgrade;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
 import dev.shardwright.cluster.recovery.RecoverySizeStatus;
@@ -70,7 +70,8 @@ public final class Reconciliation {
         Credentials credentials = steps.credentials().reconcile(draft, state.credentials(), found, now);
         Observation seen = found.with(credentials.secureSettingsGeneration(), credentials.secureSettingsChange())
                 .withBackups(!NewClusterRule.writable(repositories).isEmpty());
-        HttpAccessRule.Decision access = HttpAccessRule.decide(asked, seen, steps.networkPolicies().apply(asked));
+        HttpAccessRule.Decision access =
+                HttpAccessRule.decide(asked, seen, steps.networkPolicies().apply(asked));
         ElasticCluster cluster = access.applyTo(draft.complete(seen).cluster());
 
         // Plan.
@@ -99,7 +100,8 @@ public final class Reconciliation {
                 state.unready().of(seen, plan, now),
                 now);
         StatusAdditions additions = new RecoverySizeStatus(asked, acted, repositories)
-                .addTo(steps.additions().apply(acted, repositories)).withAdvice(access.advice());
+                .addTo(steps.additions().apply(acted, repositories))
+                .withAdvice(access.advice());
         ReconcileResult result = state.progress()
                 .follow(acted.with(additions).withHandover(steps.handover().apply(acted, repositories)));
 

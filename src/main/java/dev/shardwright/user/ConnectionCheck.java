@@ -1,10 +1,9 @@
 package dev.shardwright.user;
 
-import dev.shardwright.base.kubernetes.Ownership;
-import dev.shardwright.api.NetworkPolicySpec;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.HttpTls.ClientAuthentication;
+import dev.shardwright.api.NetworkPolicySpec;
 import dev.shardwright.api.user.ElasticUser;
 import dev.shardwright.api.user.UserReason;
 import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
@@ -15,6 +14,7 @@ import dev.shardwright.base.elasticsearch.target.BaseUrl;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.ClusterDomain;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.status.ResourceFinding;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.resources.pod.PkiRealm;
@@ -158,7 +158,8 @@ final class ConnectionCheck {
         List<NetworkPolicy> all = policies.get(now);
         boolean isForCopy = user.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> Ownership.isKind(owner, Names.GROUP, "Migration"));
-        Set<String> blocking = new NetworkRule(user.clusterNamespace(), namespace, isForCopy).blocking(all, realm.podLabels());
+        Set<String> blocking =
+                new NetworkRule(user.clusterNamespace(), namespace, isForCopy).blocking(all, realm.podLabels());
         if (blocking.isEmpty()) {
             return Optional.empty();
         }
@@ -166,7 +167,8 @@ final class ConnectionCheck {
                 UserReason.BlockedByNetworkPolicy,
                 "NetworkPolicy " + ShortList.of(blocking) + " in the namespace " + user.clusterNamespace()
                         + " admits no pod of the namespace " + namespace + " to port " + Names.HTTP_PORT
-                        + " of the cluster. Allow it " + (policy.disabled() ? "there" : "in spec.networkPolicy.httpFrom of the cluster")
+                        + " of the cluster. Allow it "
+                        + (policy.disabled() ? "there" : "in spec.networkPolicy.httpFrom of the cluster")
                         + ", or set spec.url to an address that the application can reach"));
     }
 }

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster;
 
-import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -18,6 +17,7 @@ import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.DisruptionBudgets;
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.cluster.resources.NodePod;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.Services;
@@ -61,10 +61,12 @@ class LabelsOfAllObjectsTest {
     void thoseOfAClaimOrAServiceWinAndReachNoOtherObject() {
         assertThat(objects())
                 .filteredOn(object -> !Labels.label(object, "tier").equals(Optional.of("all")))
-                .extracting(object -> object.getMetadata().getName() + " " + Labels.label(object, "tier").orElse(""))
+                .extracting(object -> object.getMetadata().getName() + " "
+                        + Labels.label(object, "tier").orElse(""))
                 .containsExactlyInAnyOrder("data disk", "es-http clients", "es-all-pool pool");
         assertThat(objects())
-                .filteredOn(object -> Labels.annotation(object, "example.com/backup").isPresent())
+                .filteredOn(object ->
+                        Labels.annotation(object, "example.com/backup").isPresent())
                 .extracting(HasMetadata::getKind)
                 .containsExactly("PersistentVolumeClaim");
     }
@@ -132,8 +134,8 @@ class LabelsOfAllObjectsTest {
                 status:
                   conditions: [{type: Ready, status: Unknown, reason: ClusterRestoring, observedGeneration: 1}]
                   recovery: {request: "%s", observedGeneration: 1, snapshots: 1, snapshot: nightly}
-                """.formatted(
-                        RecoveryState.request(Fixtures.UUID, cluster.getSpec().restoreFrom())),
+                """.formatted(RecoveryState.request(
+                        Fixtures.UUID, cluster.getSpec().restoreFrom())),
                 SnapshotRepository.class);
         return new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), List.of())
                 .next()

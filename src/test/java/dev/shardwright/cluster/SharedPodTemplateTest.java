@@ -92,7 +92,8 @@ class SharedPodTemplateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "podTemplate: {}", "podTemplate: {spec: null}", "podTemplate: {spec: {tolerations: null}}"})
+    @ValueSource(
+            strings = {"", "podTemplate: {}", "podTemplate: {spec: null}", "podTemplate: {spec: {tolerations: null}}"})
     void emptyPartOfAPoolRemovesNothing(String pool) {
         assertThat(pod(effective("{spec: {tolerations: [{key: a}]}}", pool), "data")
                         .getTolerations())
@@ -116,8 +117,9 @@ class SharedPodTemplateTest {
 
         assertThat(Planner.plan(cluster, SEEN, Fixtures.NOW).problems())
                 .isNotEmpty()
-                .allSatisfy(problem ->
-                        assertThat(problem.message()).startsWith("spec.podTemplate").contains("with 0"));
+                .allSatisfy(problem -> assertThat(problem.message())
+                        .startsWith("spec.podTemplate")
+                        .contains("with 0"));
     }
 
     /** Other controllers read the resource as it is stored. */
@@ -126,7 +128,8 @@ class SharedPodTemplateTest {
         String realm = "{spec: {containers: [{name: elasticsearch, env:"
                 + " [{name: xpack.security.authc.realms.pki.staff.order, value: '1'}]}]}}";
 
-        assertThat(PkiRealm.isIn(Fixtures.cluster(SPEC.formatted(realm, "", "")))).isTrue();
+        assertThat(PkiRealm.isIn(Fixtures.cluster(SPEC.formatted(realm, "", ""))))
+                .isTrue();
     }
 
     private static ElasticCluster effective(String shared, String fieldsOfData) {

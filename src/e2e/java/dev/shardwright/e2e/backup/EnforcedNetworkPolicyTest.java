@@ -1,7 +1,5 @@
 package dev.shardwright.e2e.backup;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import static dev.shardwright.e2e.backup.MinioBackups.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,8 @@ import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.run.Disturbance;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -43,8 +43,7 @@ class EnforcedNetworkPolicyTest {
     private MinioBackups backups;
 
     @Test
-    @DisplayName(
-            "a change, a snapshot and a drill work under the policies, and other pods reach only what they may")
+    @DisplayName("a change, a snapshot and a drill work under the policies, and other pods reach only what they may")
     void workGoesOnAndOthersAreKeptOut(TestNamespaces namespaces, Operator operator, LocalKubernetes local) {
         operator.awaitReady();
         local.enforcingPolicies(() -> {

@@ -18,7 +18,9 @@ public final class HttpServices {
     public static Service of(
             ObjectMetaBuilder metadata, HttpService wanted, Map<String, String> selector, ServicePort port) {
         return new ServiceBuilder()
-                .withMetadata(metadata.addToLabels(SpecMetadata.users(wanted.labels())).addToAnnotations(wanted.annotations()).build())
+                .withMetadata(metadata.addToLabels(SpecMetadata.users(wanted.labels()))
+                        .addToAnnotations(wanted.annotations())
+                        .build())
                 .withNewSpec()
                 .withType(wanted.type().name())
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())

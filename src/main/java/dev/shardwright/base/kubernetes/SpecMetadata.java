@@ -1,9 +1,9 @@
 package dev.shardwright.base.kubernetes;
 
-import dev.shardwright.api.NodePool;
-import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.CommonMetadata;
 import dev.shardwright.api.Copies;
+import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.api.NodePool;
 import dev.shardwright.base.util.Digest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,18 +1,18 @@
 package dev.shardwright.cli.convert;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.ArrayList;
-import dev.shardwright.cli.convert.draft.ClusterDraft;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.cli.convert.draft.ClusterDraft;
 import dev.shardwright.cli.convert.draft.OldPods;
 import dev.shardwright.cli.convert.draft.SelectorRule;
 import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.PodGroup;
 import dev.shardwright.cli.convert.source.ValueList;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Converts or warns about the documents that limit access to the old pods or protect their data, where another selector would not help.
@@ -47,7 +47,10 @@ record Protections(OldPods pods, List<PodGroup> all) {
                         .selected();
                 selected.addAll(groups);
                 if (!groups.isEmpty()) {
-                    spec.path("ingress").valueStream().filter(Protections::coversHttp).forEach(rules::add);
+                    spec.path("ingress")
+                            .valueStream()
+                            .filter(Protections::coversHttp)
+                            .forEach(rules::add);
                 }
             }
         }

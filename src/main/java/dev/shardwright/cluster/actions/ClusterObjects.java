@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.actions;
 
-import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Names;
@@ -10,6 +9,7 @@ import dev.shardwright.cluster.resources.ConfigMaps;
 import dev.shardwright.cluster.resources.DisruptionBudgets;
 import dev.shardwright.cluster.resources.DisruptionBudgets.Evictions;
 import dev.shardwright.cluster.resources.DrillNetworkPolicy;
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;

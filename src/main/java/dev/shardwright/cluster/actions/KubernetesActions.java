@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.actions;
 
-import dev.shardwright.cluster.trial.Admission;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.base.kubernetes.DecisionLog;
@@ -19,6 +18,7 @@ import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.context.Trials;
 import dev.shardwright.cluster.plan.objects.KubernetesAction;
 import dev.shardwright.cluster.resources.revision.RestartRequest;
+import dev.shardwright.cluster.trial.Admission;
 import dev.shardwright.cluster.trial.TrialRunner;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

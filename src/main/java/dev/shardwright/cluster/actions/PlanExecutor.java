@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.actions;
 
-import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.SecretRef;
 import dev.shardwright.api.TrialPolicy;
@@ -20,6 +19,7 @@ import dev.shardwright.cluster.resources.ChildObject.Writer;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.DrillNetworkPolicy;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.users.plan.Accounts;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -241,8 +241,8 @@ public final class PlanExecutor {
         }
         if (failures.isEmpty()) {
             plan.pools().stream()
-                .flatMap(target -> pools.revision(target).stream())
-                .forEach(revision -> apply(failures, cluster, revision));
+                    .flatMap(target -> pools.revision(target).stream())
+                    .forEach(revision -> apply(failures, cluster, revision));
         }
         plan.pools().stream()
                 .flatMap(target -> pools.missingFiles(target).stream())
@@ -269,7 +269,8 @@ public final class PlanExecutor {
     }
 
     private static boolean limitsClients(ElasticCluster cluster) {
-        return DrillNetworkPolicy.isFor(cluster) || cluster.getSpec().networkPolicy().httpFrom() != null;
+        return DrillNetworkPolicy.isFor(cluster)
+                || cluster.getSpec().networkPolicy().httpFrom() != null;
     }
 
     private void networkPolicy(List<ApplyFailure> failures, ElasticCluster cluster) {
@@ -282,14 +283,13 @@ public final class PlanExecutor {
     }
 
     private void followSpec(List<ApplyFailure> failures, ElasticCluster cluster) {
-        ChildObjects.writtenBy(Writer.BeforePods)
-                .forEach(child -> {
-                    if (child.wanted().test(cluster.getSpec())) {
-                        apply(failures, cluster, new ClusterObjects(cluster).of(child));
-                    } else {
-                        failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
-                    }
-                });
+        ChildObjects.writtenBy(Writer.BeforePods).forEach(child -> {
+            if (child.wanted().test(cluster.getSpec())) {
+                apply(failures, cluster, new ClusterObjects(cluster).of(child));
+            } else {
+                failures.addAll(actions.delete(cluster, child.kind(), child.nameFor(cluster)));
+            }
+        });
     }
 
     private void apply(List<ApplyFailure> failures, ElasticCluster cluster, DesiredObject<?> wanted) {

@@ -1,9 +1,5 @@
 package dev.shardwright.cluster.actions;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.function.Function;
-import dev.shardwright.cluster.resources.NodePod;
-import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePool;
@@ -13,13 +9,16 @@ import dev.shardwright.base.kubernetes.apply.DesiredObject;
 import dev.shardwright.cluster.actions.ClusterObjects.OwnerSpec;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.nodes.PoolTarget;
+import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.cluster.resources.ConfigMaps;
+import dev.shardwright.cluster.resources.NodePod;
 import dev.shardwright.cluster.resources.PoolStatefulSet;
 import dev.shardwright.cluster.resources.TakeoverStatefulSet;
 import dev.shardwright.cluster.resources.pod.SuspendedPod;
 import dev.shardwright.cluster.resources.revision.PodInputs;
 import dev.shardwright.cluster.resources.revision.Revision;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /** The objects of the pools, each with its inputs. */
 final class PoolObjects {
@@ -45,7 +45,12 @@ final class PoolObjects {
      * @param registry the registry of the official images
      * @param refusal why Kubernetes refuses a pod in a dry run; empty if it accepts it
      */
-    PoolObjects(ElasticCluster cluster, Observation seen, boolean formed, String registry, Function<Pod, Optional<String>> refusal) {
+    PoolObjects(
+            ElasticCluster cluster,
+            Observation seen,
+            boolean formed,
+            String registry,
+            Function<Pod, Optional<String>> refusal) {
         this.refusal = refusal;
         this.cluster = cluster;
         this.seen = seen;
@@ -159,8 +164,8 @@ final class PoolObjects {
     Revision revision(NodePool pool) {
         return revisions.computeIfAbsent(pool.name(), name -> {
             Revision revision = Revision.of(
-                        cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)
-                                .map(SuspendedPod::removeFrom));
+                    cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)
+                            .map(SuspendedPod::removeFrom));
             return PodPrivilegeRule.fit(
                     cluster, pool, seen, revision, tried -> refusal.apply(NodePod.unowned(cluster, pool, tried)));
         });

@@ -23,7 +23,8 @@ public final class Advice {
     /** Policies also name this container for its image or its resources. OpenShift and Kyverno name only its position. */
     private static final Pattern PRIVILEGED_CONTAINER_REFUSED = Pattern.compile(
             "(?s)^(?=.*(PodSecurity|privilege|securityContext|as.?(non.?)?root))(?=.*(forbid|denied|violat|refuse))"
-                    + ".*(" + Names.MAX_MAP_COUNT_CONTAINER + "|initContainers\\W0\\W+(securityContext\\W)?privileged)", Pattern.CASE_INSENSITIVE);
+                    + ".*(" + Names.MAX_MAP_COUNT_CONTAINER + "|initContainers\\W0\\W+(securityContext\\W)?privileged)",
+            Pattern.CASE_INSENSITIVE);
 
     private static final List<Entry> FOR_ELASTICSEARCH = List.of(
             new Entry("^log4j2.properties", "Correct the file, or remove its mount from the podTemplate"),
@@ -106,7 +107,8 @@ public final class Advice {
     public static Optional<String> ofRefusedPrivilege(String cause) {
         return PRIVILEGED_CONTAINER_REFUSED.matcher(cause).find()
                 ? Optional.of("the namespace forbids the privileged init container. Set spec.kernel.maxMapCount.mode to"
-                        + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts. " + cause)
+                        + " DisableMmap, or to AssumeConfigured if vm.max_map_count is already set on the hosts. "
+                        + cause)
                 : Optional.empty();
     }
 

@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.recovery;
 
-import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.RecoveryPoint;
 import dev.shardwright.api.RecoveryPointBuilder;
 import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.autoscaling.RecoveryShortfall;
 import dev.shardwright.cluster.autoscaling.ScaleReason;
@@ -55,7 +55,8 @@ public record RecoverySizeStatus(ElasticCluster asked, ReconcileResult result, L
                 .message(point.message() + ". But " + found.message())
                 .action(alerts ? found.message() : point.action())
                 .build();
-        return report.withRecoveryPoint(warned).withAdvice(isCopy ? Optional.empty() : Optional.of(Message.of(found.message())));
+        return report.withRecoveryPoint(warned)
+                .withAdvice(isCopy ? Optional.empty() : Optional.of(Message.of(found.message())));
     }
 
     private Optional<RecoveryShortfall> shortfall(RecoveryPoint point) {

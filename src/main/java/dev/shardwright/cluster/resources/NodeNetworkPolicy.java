@@ -95,7 +95,8 @@ public final class NodeNetworkPolicy {
     }
 
     static NetworkPolicyPeer operator(String namespace) {
-        return new NetworkPolicyPeer(null, selector(Map.of("kubernetes.io/metadata.name", namespace)), selector(OPERATOR));
+        return new NetworkPolicyPeer(
+                null, selector(Map.of("kubernetes.io/metadata.name", namespace)), selector(OPERATOR));
     }
 
     static NetworkPolicyPeer ownNodes(ElasticCluster cluster) {

@@ -189,7 +189,8 @@ public final class PoolStatefulSet {
 
     /** Adds labels to a template that are not part of the revision: running pods get them by a patch. */
     private static PodTemplateSpec labelled(ElasticCluster cluster, String pool, PodTemplateSpec template) {
-        ObjectMetaBuilder builder = new ObjectMetaBuilder(SpecMetadata.applyTo(cluster.getSpec().metadata(), template.getMetadata()));
+        ObjectMetaBuilder builder =
+                new ObjectMetaBuilder(SpecMetadata.applyTo(cluster.getSpec().metadata(), template.getMetadata()));
         ObjectMeta metadata = cluster.getSpec().http().service().pools().contains(pool)
                 ? builder.addToLabels(Labels.SERVES_HTTP, "true").build()
                 : builder.removeFromLabels(Labels.SERVES_HTTP).build();

@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.base.util.ShortList;
-import dev.shardwright.base.kubernetes.Message;
-import dev.shardwright.cluster.observation.PrepareResult;
-import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.ConditionReason;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePlanStatus;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Timestamps;
+import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.NodeCondition;
+import dev.shardwright.cluster.observation.PrepareResult;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.resources.pod.ReadinessProbe;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.snapshot.Snapshot;
@@ -8,6 +7,7 @@ import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.base.elasticsearch.ElasticVersion;
 import dev.shardwright.base.integrity.UpgradeSnapshotRule;
 import dev.shardwright.base.integrity.UpgradeSnapshotScope;
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;
@@ -83,8 +83,8 @@ public record UpgradeSnapshot(String name, UpgradeSnapshotRule state) {
 
     private Snapshot in(String repository, Kibana kibana) {
         Snapshot snapshot = new Snapshot();
-        snapshot.setMetadata(Ownership.unowned(kibana, kibana.getSpec().metadata(), name)
-                .build());
+        snapshot.setMetadata(
+                Ownership.unowned(kibana, kibana.getSpec().metadata(), name).build());
         snapshot.setSpec(UpgradeSnapshotScope.KIBANA.spec(repository));
         return snapshot;
     }

@@ -1,13 +1,13 @@
 package dev.shardwright.apiserver.cluster;
 
-import dev.shardwright.apiserver.cli.ClusterPreviews;
-import dev.shardwright.cli.preview.ResourceReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.apiserver.Controllers;
+import dev.shardwright.apiserver.cli.ClusterPreviews;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.cli.preview.ResourceReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
@@ -79,8 +79,16 @@ class HttpAccessApiServerTest extends OperatorTest {
     }
 
     private List<NetworkPolicyPeer> clients() {
-        return client.network().v1().networkPolicies().inNamespace(namespace).withName("es-nodes").get()
-                .getSpec().getIngress().stream()
+        return client
+                .network()
+                .v1()
+                .networkPolicies()
+                .inNamespace(namespace)
+                .withName("es-nodes")
+                .get()
+                .getSpec()
+                .getIngress()
+                .stream()
                 .filter(rule -> rule.getPorts().getFirst().getPort().getIntVal() == Names.HTTP_PORT)
                 .findFirst()
                 .orElseThrow()

@@ -1,11 +1,11 @@
 package dev.shardwright.apiserver.install;
 
-import dev.shardwright.apiserver.cli.ClusterPreviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.apiserver.Controllers;
+import dev.shardwright.apiserver.cli.ClusterPreviews;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
@@ -72,10 +72,9 @@ class PodSecurityTest extends OperatorTest {
         assertThat(shortest.problems()).isEmpty();
         assertThat(shortest.unchecked()).isEmpty();
         assertThat(shortest.notes()).anyMatch(note -> note.contains("without privilege"));
-        assertThat(preview(SHORTEST + PRIVILEGED).problems())
-                .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.message()).containsSubsequence("spec.kernel.maxMapCount.mode", "violates"));
+        assertThat(preview(SHORTEST + PRIVILEGED).problems()).singleElement().satisfies(problem -> assertThat(
+                        problem.message())
+                .containsSubsequence("spec.kernel.maxMapCount.mode", "violates"));
     }
 
     @Test
@@ -86,7 +85,11 @@ class PodSecurityTest extends OperatorTest {
                 spec: {method: Documents, source: {clusterRef: {name: old}}, target: {clusterRef: {name: new}}}
                 """, Migration.class);
 
-        assertThat(refusal(new CopyJob(migration).of("op:1").getSpec().getTemplate().getSpec()))
+        assertThat(refusal(new CopyJob(migration)
+                        .of("op:1")
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()))
                 .isEmpty();
         assertThat(refusal(RenderedKibana.template().getSpec())).isEmpty();
     }
@@ -103,9 +106,10 @@ class PodSecurityTest extends OperatorTest {
                 .endSecurityContext()
                 .endContainer()
                 .build();
-        patiently().until(() -> level.equals("privileged")
-                ? refusal(privileged).isEmpty()
-                : refusal(privileged).contains(level));
+        patiently()
+                .until(() -> level.equals("privileged")
+                        ? refusal(privileged).isEmpty()
+                        : refusal(privileged).contains(level));
     }
 
     private String refusal(PodSpec spec) {
@@ -140,7 +144,10 @@ class PodSecurityTest extends OperatorTest {
     }
 
     private PodTemplateSpec templateOtherThan(PodTemplateSpec before) {
-        return patiently().until(this::template, now -> before == null || !revision(before).equals(revision(now)));
+        return patiently()
+                .until(
+                        this::template,
+                        now -> before == null || !revision(before).equals(revision(now)));
     }
 
     private static String revision(PodTemplateSpec template) {

@@ -35,7 +35,9 @@ class RequestBudgetTest extends OperatorTest {
 
         Map<Boolean, List<Call>> byPod = writes(mark).stream()
                 .collect(Collectors.partitioningBy(call -> call.resource().equals("pods")));
-        assertThat(byPod.get(true)).as("the dry run of a pod, once for each pool").hasSize(2 * CLUSTERS);
+        assertThat(byPod.get(true))
+                .as("the dry run of a pod, once for each pool")
+                .hasSize(2 * CLUSTERS);
         List<Call> writes = byPod.get(false);
         assertThat(writes)
                 .as("refused writes")

@@ -1,13 +1,13 @@
 package dev.shardwright.cli.command;
 
-import java.util.List;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.shardwright.api.CommonMetadata;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,7 +121,8 @@ class ConvertWarningsTest {
                       spec: {resources: {requests: {storage: 1Gi}}}
                 """);
 
-        ElasticClusterSpec spec = Serialization.unmarshal(run.output(), ElasticCluster.class).getSpec();
+        ElasticClusterSpec spec =
+                Serialization.unmarshal(run.output(), ElasticCluster.class).getSpec();
         assertThat(spec.nodePools().getFirst().storage().metadata())
                 .isEqualTo(new CommonMetadata(
                         Map.of("velero.io/exclude-from-backup", "true"), Map.of("example.com/iops", "3000")));

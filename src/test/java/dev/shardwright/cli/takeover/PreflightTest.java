@@ -190,7 +190,9 @@ class PreflightTest {
 
         world.run(Mode.DRY_RUN, false);
 
-        assertThat(world.output()).contains("httpFrom: [{\"ipBlock\":{\"cidr\":\"10.1.0.0/16\"}}]").doesNotContain("limits who reaches");
+        assertThat(world.output())
+                .contains("httpFrom: [{\"ipBlock\":{\"cidr\":\"10.1.0.0/16\"}}]")
+                .doesNotContain("limits who reaches");
     }
 
     @Test

@@ -9,15 +9,17 @@ import org.junit.jupiter.api.Test;
 
 /** What the status says about pods without privilege. */
 class MemoryMappingAdviceTest {
-    private final Scene scene = Scene.running("all 3 master,data")
-            .pod("es-all-0", pod -> prepared(pod.onHost("tuned"), ""));
+    private final Scene scene =
+            Scene.running("all 3 master,data").pod("es-all-0", pod -> prepared(pod.onHost("tuned"), ""));
 
     @Test
     void namesOnlyTheHostsThatLackTheSetting() {
         scene.pod("es-all-1", pod -> prepared(pod.onHost("plain"), ",\"mmap\":false"));
 
         assertThat(stalled().getReason()).isEqualTo("ActionRecommended");
-        assertThat(stalled().getMessage()).contains("on plain,", "shardwright restart es").doesNotContain("tuned");
+        assertThat(stalled().getMessage())
+                .contains("on plain,", "shardwright restart es")
+                .doesNotContain("tuned");
     }
 
     @Test
@@ -26,7 +28,8 @@ class MemoryMappingAdviceTest {
     }
 
     private static Pods prepared(Pods pod, String more) {
-        return pod.prepared(0, "{\"data\":\"present\",\"offer\":\"none\"" + more + "}").ready();
+        return pod.prepared(0, "{\"data\":\"present\",\"offer\":\"none\"" + more + "}")
+                .ready();
     }
 
     private Condition stalled() {

@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.status;
 
-import dev.shardwright.base.kubernetes.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.FindingStatus;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.NodeHealth;
+import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Pods;
 import dev.shardwright.cluster.Scene;
@@ -216,8 +216,9 @@ class OutageTest extends ReconciledOverTime {
 
     @Test
     void noFindingHidesAnother() {
-        StatusAdditions advice =
-                StatusAdditions.NONE.withAdvice(Optional.of(Message.of("one"))).withAdvice(Optional.of(Message.of("two")));
+        StatusAdditions advice = StatusAdditions.NONE
+                .withAdvice(Optional.of(Message.of("one")))
+                .withAdvice(Optional.of(Message.of("two")));
         run(1, Scene.running("all 1 master,data"));
         assertThat(Reports.text(last.with(advice), "Stalled")).isEqualTo("False ActionRecommended: one. Also: two");
 

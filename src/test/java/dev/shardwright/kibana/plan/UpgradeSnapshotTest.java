@@ -1,6 +1,5 @@
 package dev.shardwright.kibana.plan;
 
-import dev.shardwright.api.kibana.Kibana;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static dev.shardwright.cluster.UpgradeFixtures.READY;
 import static dev.shardwright.cluster.UpgradeFixtures.end;
@@ -10,6 +9,7 @@ import static dev.shardwright.cluster.UpgradeFixtures.suspendedSchedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.RestoreFrom;
+import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;

@@ -135,7 +135,7 @@ final class OldSite extends NoKubernetes {
                 (result, none) -> handovers.follow(result, List.of(repository)),
                 steps.background(),
                 steps.schedules(),
- anyCluster -> List.of()));
+                anyCluster -> List.of()));
     }
 
     /** The task belongs to the process that has started it. */

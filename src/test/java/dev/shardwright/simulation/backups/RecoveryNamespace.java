@@ -168,7 +168,7 @@ public final class RecoveryNamespace extends NoKubernetes {
                     return steps.background().follow(cluster, result, mode);
                 },
                 steps.schedules(),
- anyCluster -> List.of()));
+                anyCluster -> List.of()));
     }
 
     /** Tells the workflows what the last reconcile of the cluster has found; empty if this process has had none. */

@@ -130,7 +130,7 @@ public final class SimOperator {
                         return Optional.empty();
                     },
                     cluster -> List.of(),
- anyCluster -> List.of()));
+                    anyCluster -> List.of()));
             informers.lag(lag);
             monitor.hang(hanging);
         }

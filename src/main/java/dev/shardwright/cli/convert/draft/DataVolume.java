@@ -1,6 +1,5 @@
 package dev.shardwright.cli.convert.draft;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.base.kubernetes.Names;
@@ -8,6 +7,7 @@ import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.ResourceMetadata;
 import dev.shardwright.cli.convert.source.SourcePod;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 

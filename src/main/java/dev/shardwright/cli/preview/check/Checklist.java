@@ -1,6 +1,5 @@
 package dev.shardwright.cli.preview.check;
 
-import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpService;
@@ -14,6 +13,7 @@ import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.Resources;
 import dev.shardwright.cluster.resources.pod.Heap;
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;

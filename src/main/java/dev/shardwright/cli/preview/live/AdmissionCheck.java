@@ -1,14 +1,10 @@
 package dev.shardwright.cli.preview.live;
 
-import dev.shardwright.cluster.observation.Advice;
-import dev.shardwright.api.MaxMapCount;
-import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import dev.shardwright.cluster.plan.spec.HttpAccessRule;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.base.kubernetes.Names;
@@ -21,8 +17,11 @@ import dev.shardwright.cli.preview.PreviewFinding;
 import dev.shardwright.cli.preview.ResourceReportBuilder;
 import dev.shardwright.cli.preview.explain.Forecast;
 import dev.shardwright.cli.preview.live.ApiServer.DeniedException;
+import dev.shardwright.cluster.observation.Advice;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.VolumeClaims;
+import dev.shardwright.cluster.plan.spec.HttpAccessRule;
+import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.cluster.resources.NodePod;
 import dev.shardwright.cluster.resources.revision.Revision;
 import dev.shardwright.cluster.trial.Admission;
@@ -30,6 +29,7 @@ import dev.shardwright.cluster.trial.PlaceCheck;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
@@ -42,7 +42,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Asks whether Kubernetes accepts the pods and the volume claims that a plan needs. */
-record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings, Map<Pod, ObjectNode> admitted) {
+record AdmissionCheck(
+        Forecast forecast,
+        String namespace,
+        ApiServer api,
+        ResourceReportBuilder findings,
+        Map<Pod, ObjectNode> admitted) {
 
     AdmissionCheck(Forecast forecast, String namespace, ApiServer api, ResourceReportBuilder findings) {
         this(forecast, namespace, api, findings, new HashMap<>());
@@ -86,7 +91,8 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
     /** A first start can wait for networkPolicy.httpFrom. */
     void checkClients() {
         ElasticCluster cluster = forecast.cluster();
-        if (!forecast.seen().statefulSets().isEmpty() || cluster.getSpec().networkPolicy().httpFrom() != null) {
+        if (!forecast.seen().statefulSets().isEmpty()
+                || cluster.getSpec().networkPolicy().httpFrom() != null) {
             return;
         }
         try {
@@ -184,7 +190,8 @@ record AdmissionCheck(Forecast forecast, String namespace, ApiServer api, Resour
                 digest -> seen.frozenTemplate(cluster, pool.name(), digest));
         Revision fitted = PodPrivilegeRule.fit(cluster, pool, seen, revision, tried -> refusal(pod(pool, tried)));
         if (!fitted.equals(revision) && refusal(pod(pool, fitted)).isEmpty()) {
-            findings.addNotes(field(pool) + ": the namespace refuses the init container for vm.max_map_count, so the pods"
+            findings.addNotes(field(pool)
+                    + ": the namespace refuses the init container for vm.max_map_count, so the pods"
                     + " run without privilege. On a host with less than " + MaxMapCount.NEEDED + ", reads are slower");
         }
         return pod(pool, fitted);

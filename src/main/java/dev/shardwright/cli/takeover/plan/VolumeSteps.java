@@ -1,11 +1,10 @@
 package dev.shardwright.cli.takeover.plan;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import dev.shardwright.base.kubernetes.SpecMetadata;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.Storage;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.SpecMetadata;
 import dev.shardwright.cli.takeover.objects.Edits;
 import dev.shardwright.cli.takeover.objects.Kind;
 import dev.shardwright.cli.takeover.objects.Metadata;
@@ -13,6 +12,7 @@ import dev.shardwright.cli.takeover.objects.Pods;
 import dev.shardwright.cli.takeover.objects.Selectors;
 import dev.shardwright.cli.takeover.objects.Volumes;
 import dev.shardwright.cli.takeover.plan.TakeoverRecord.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;

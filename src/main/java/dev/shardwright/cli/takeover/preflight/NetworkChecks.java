@@ -53,10 +53,9 @@ final class NetworkChecks {
                     findings.note("The new pods admit these clients to port 9200, by spec.networkPolicy.httpFrom: "
                             + record.resource().at("/spec/networkPolicy/httpFrom") + ".");
                 } else if (limitsClients) {
-                    findings.change(
-                            Metadata.title(policy)
-                                    + " limits who reaches the old pods, and the operator's policy opens port 9200 to all."
-                                    + " To keep the limit, name the clients in spec.networkPolicy.httpFrom.");
+                    findings.change(Metadata.title(policy)
+                            + " limits who reaches the old pods, and the operator's policy opens port 9200 to all."
+                            + " To keep the limit, name the clients in spec.networkPolicy.httpFrom.");
                 }
                 if (Policies.peers(policy, Direction.Egress).stream()
                         .anyMatch(peer -> Selectors.matches(peer, set.podLabels())

@@ -1,12 +1,12 @@
 package dev.shardwright.cluster.handover.plan;
 
-import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.HandoverStatus;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.integrity.UpgradeSnapshotScope;
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.util.Digest;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.shardwright.cluster.plan.objects;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.Optional;
-import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.api.CommonMetadata;
 import dev.shardwright.api.ElasticClusterSpec;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.SpecMetadata;
 import dev.shardwright.cluster.plan.context.PlanContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +27,11 @@ public final class MetadataPlanner {
         return Stream.concat(s.seen().pods().stream(), s.seen().claims().stream())
                 .filter(object ->
                         object.getMetadata().getDeletionTimestamp() == null && !busy.contains(Names.withKind(object)))
-                .flatMap(object -> wanted(s.cluster().getSpec(), object).flatMap(wanted -> SpecMetadata.change(wanted, object)).stream()
-                        .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
+                .flatMap(object ->
+                        wanted(s.cluster().getSpec(), object)
+                                .flatMap(wanted -> SpecMetadata.change(wanted, object))
+                                .stream()
+                                .map(change -> new KubernetesAction.ChangeMetadata(object, change)))
                 .map(KubernetesAction.class::cast)
                 .toList();
     }

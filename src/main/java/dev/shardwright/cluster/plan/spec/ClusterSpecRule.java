@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan.spec;
 
-import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.Auth;
@@ -23,6 +22,7 @@ import dev.shardwright.cluster.resources.pod.Heap;
 import dev.shardwright.cluster.resources.pod.OwnedSettings;
 import dev.shardwright.cluster.resources.pod.PodFiles;
 import dev.shardwright.cluster.resources.pod.ProtectedPodFields;
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.cluster.resources.revision.Revision;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -359,7 +359,8 @@ public enum ClusterSpecRule {
                 continue;
             }
             Consumer<String> report = problem -> problems.add(new Problem(
-                    ConditionReason.InvalidPodTemplate, SharedPodTemplate.field(cluster, pool.name()) + ": " + problem));
+                    ConditionReason.InvalidPodTemplate,
+                    SharedPodTemplate.field(cluster, pool.name()) + ": " + problem));
             if (!isFrozen(pool, cluster, seen, revisions)) {
                 TemplateOverlay.problem(pool.podTemplate()).ifPresent(report);
             }

@@ -63,7 +63,8 @@ public final class HttpAccessRule {
         // The stored policy is the record of this rule, so a lost status opens nothing.
         Optional<List<NetworkPolicyPeer>> kept = isNew ? Optional.of(List.of()) : storedClients(cluster, policies);
         boolean hasNoClient = kept.filter(List::isEmpty).isPresent();
-        State recovery = AwaitedData.recorded(cluster).map(RecoveryStatus::state).orElse(State.Waiting);
+        State recovery =
+                AwaitedData.recorded(cluster).map(RecoveryStatus::state).orElse(State.Waiting);
         if (kept.isEmpty() || (hasNoClient && (recovery == State.Restoring || recovery == State.Restored))) {
             return new Decision(
                     Optional.empty(),
@@ -75,9 +76,12 @@ public final class HttpAccessRule {
                 ? cluster.getSpec().restoreFrom() == null
                 : hasNoClient && !recovery.isOpen() && !seen.mayHaveClients();
         Message request = request(
-                cluster, limits, waits ? "so the new cluster waits" : "so the operator opens the port to no more clients");
+                cluster,
+                limits,
+                waits ? "so the new cluster waits" : "so the operator opens the port to no more clients");
         return waits
-                ? new Decision(kept, Optional.of(new Problem(ConditionReason.ClientsNotNamed, request)), Optional.empty())
+                ? new Decision(
+                        kept, Optional.of(new Problem(ConditionReason.ClientsNotNamed, request)), Optional.empty())
                 : new Decision(kept, Optional.empty(), Optional.of(request));
     }
 

@@ -57,7 +57,8 @@ public final class PodPrivilegeRule {
         // The same refusal for both says nothing about the privilege. A cluster then keeps what it has.
         boolean keeps = withPrivilege.equals(refusal.apply(without))
                 && seen.statefulSets().stream()
-                        .anyMatch(set -> PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
+                        .anyMatch(set ->
+                                PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
         return keeps ? revision : without;
     }
 

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan.spec;
 
-import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.UpgradeSnapshotStatus;
 import dev.shardwright.api.UpgradeSnapshotStatusBuilder;
@@ -12,6 +11,7 @@ import dev.shardwright.base.integrity.UpgradeSnapshotRule;
 import dev.shardwright.base.integrity.UpgradeSnapshotScope;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Origin;
+import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.Digest;
 import dev.shardwright.base.util.ShortList;

@@ -90,7 +90,8 @@ public final class PodTemplate {
     public static PodTemplateSpec withoutPrivilege(PodTemplateSpec template) {
         return new PodTemplateSpecBuilder(template)
                 .editSpec()
-                .removeMatchingFromInitContainers(container -> Names.MAX_MAP_COUNT_CONTAINER.equals(container.getName()))
+                .removeMatchingFromInitContainers(
+                        container -> Names.MAX_MAP_COUNT_CONTAINER.equals(container.getName()))
                 .editMatchingInitContainer(container -> Names.PREPARE_CONTAINER.equals(container.getName()))
                 .addToEnv(new EnvVar("MMAP_NEEDS", String.valueOf(MaxMapCount.NEEDED), null))
                 .endInitContainer()

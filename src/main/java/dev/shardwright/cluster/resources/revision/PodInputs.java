@@ -1,11 +1,10 @@
 package dev.shardwright.cluster.resources.revision;
 
-import java.util.Objects;
-import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.HttpTls.ClientAuthentication;
 import dev.shardwright.api.Kernel;
+import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.NodePoolBuilder;
 import dev.shardwright.api.NodeRole;
@@ -16,6 +15,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 

@@ -1,6 +1,5 @@
 package dev.shardwright.migration.documents.resources;
 
-import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.api.External;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.connection.SecretCredentials;
@@ -9,6 +8,7 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.pods.WorkloadTemplate;
 import dev.shardwright.base.util.Digest;
+import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.migration.documents.order.JobContract;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -57,7 +57,10 @@ public record CopyJob(Migration migration) {
     /** The labels of its pods. */
     public Map<String, String> selector() {
         return Map.of(
-                NAME_LABEL, NodeNetworkPolicy.COPY, Labels.MIGRATION, migration.getMetadata().getName());
+                NAME_LABEL,
+                NodeNetworkPolicy.COPY,
+                Labels.MIGRATION,
+                migration.getMetadata().getName());
     }
 
     /** The name of the index with the orders and the progress. */

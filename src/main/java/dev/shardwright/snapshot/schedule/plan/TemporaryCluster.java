@@ -1,6 +1,5 @@
 package dev.shardwright.snapshot.schedule.plan;
 
-import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.ElasticClusterSpecBuilder;
@@ -17,6 +16,7 @@ import dev.shardwright.base.kubernetes.Quantities;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.kubernetes.pods.PodTemplateResources;
 import dev.shardwright.cluster.identity.SameStorageAccess;
+import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.cluster.users.CopiedLogins;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;

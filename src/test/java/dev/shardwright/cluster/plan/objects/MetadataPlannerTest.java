@@ -69,7 +69,8 @@ class MetadataPlannerTest {
                 .wants("all 2 master,data")
                 .world(w -> w.changeClaim("es-old-0", c -> {
                     c.getMetadata().getLabels().put("backup", "never");
-                    c.getMetadata().setAnnotations(new HashMap<>(Map.of(Labels.SPEC_LABELS, record("backup", "never"))));
+                    c.getMetadata()
+                            .setAnnotations(new HashMap<>(Map.of(Labels.SPEC_LABELS, record("backup", "never"))));
                 }));
 
         assertThat(changes(scene)).isEmpty();

@@ -49,7 +49,8 @@ class PodPrivilegeRuleTest {
     void storedRevisionIsNotDecidedAgain() {
         ElasticCluster cluster = Fixtures.cluster();
 
-        assertThat(fit(cluster, World.settled(cluster).observe(), REFUSED, null)).isEqualTo(revision(cluster));
+        assertThat(fit(cluster, World.settled(cluster).observe(), REFUSED, null))
+                .isEqualTo(revision(cluster));
     }
 
     @ParameterizedTest
@@ -111,13 +112,9 @@ class PodPrivilegeRuleTest {
     }
 
     private static Revision fit(ElasticCluster cluster, Observation seen, String ofPrivileged, String ofOther) {
-        return PodPrivilegeRule.fit(
-                cluster,
-                pool(cluster),
-                seen,
-                revision(cluster),
-                tried -> Optional.ofNullable(PodTemplate.raisesMaxMapCount(tried.template()) ? ofPrivileged : ofOther)
-.map(refusal -> refusal.replace("QUOTA", QUOTA)));
+        return PodPrivilegeRule.fit(cluster, pool(cluster), seen, revision(cluster), tried -> Optional.ofNullable(
+                        PodTemplate.raisesMaxMapCount(tried.template()) ? ofPrivileged : ofOther)
+                .map(refusal -> refusal.replace("QUOTA", QUOTA)));
     }
 
     private static Revision revision(ElasticCluster cluster) {

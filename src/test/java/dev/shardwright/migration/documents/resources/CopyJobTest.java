@@ -1,9 +1,9 @@
 package dev.shardwright.migration.documents.resources;
 
-import dev.shardwright.base.kubernetes.Labels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.migration.MigrationSpecCheck;
