@@ -17,8 +17,9 @@ public record MaxMapCount(
         @Reported
         @Min(65530)
         @Max(2147483647L)
-        @JsonPropertyDescription("The lowest value that a host must have. A higher value is not changed. Default:"
-                + " 1048576 for the init container, and 262144 with AssumeConfigured.")
+        @JsonPropertyDescription("The lowest value that a host must have. A higher value is not changed. Default: "
+                + MaxMapCount.RECOMMENDED + " for the init container, and " + MaxMapCount.NEEDED
+                + " with AssumeConfigured.")
         Integer value) {
 
     /** With less, Elasticsearch does not start with memory mapping. */
