@@ -10,13 +10,13 @@ import dev.shardwright.e2e.harness.Changes;
 import dev.shardwright.e2e.harness.ClusterManifest;
 import dev.shardwright.e2e.harness.Disturbs;
 import dev.shardwright.e2e.harness.EndToEnd;
-import dev.shardwright.e2e.harness.Exec;
 import dev.shardwright.e2e.harness.LocalKubernetes;
 import dev.shardwright.e2e.harness.Operator;
 import dev.shardwright.e2e.harness.Permissions;
 import dev.shardwright.e2e.harness.Pods;
 import dev.shardwright.e2e.harness.TestNamespace;
 import dev.shardwright.e2e.harness.TestNamespaces;
+import dev.shardwright.e2e.harness.clients.IdlePod;
 import dev.shardwright.e2e.harness.run.Disturbance;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -50,7 +50,7 @@ class EnforcedNetworkPolicyTest {
             namespace = namespaces.open("network-policy");
             new Permissions(operator, namespace).grant("drill-clusters");
             backups = MinioBackups.in(namespace);
-            startClient();
+            IdlePod.start(namespace, CLIENT);
             limitClients(change());
             backups.schedule("");
             backups.run();
@@ -136,35 +136,7 @@ class EnforcedNetworkPolicyTest {
                 .findFirst();
     }
 
-    /** A pod of the namespace that belongs to no cluster. */
-    private void startClient() {
-        String image = backups.cluster()
-                .pods()
-                .getFirst()
-                .getSpec()
-                .getContainers()
-                .getFirst()
-                .getImage();
-        namespace.apply("""
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: %s}
-                spec:
-                  terminationGracePeriodSeconds: 0
-                  containers: [{name: elasticsearch, image: "%s", command: [sleep, infinity]}]
-                """.formatted(CLIENT, image));
-        backups.await("the client", () -> namespace
-                .pod(CLIENT)
-                .filter(pod -> Pods.runs(pod, "elasticsearch"))
-                .isPresent());
-    }
-
     private boolean connects(String from, Pod to, int port) {
-        String script = "timeout 5 bash -c ': </dev/tcp/%s/%d' 2>/dev/null; echo $?"
-                .formatted(to.getStatus().getPodIP(), port);
-        String code = Exec.shell(namespace.client(), namespace.name(), from, "elasticsearch", script)
-                .strip();
-        assertThat(code).as("connected, refused or timed out").isIn("0", "1", "124");
-        return code.equals("0");
+        return IdlePod.connects(namespace, from, to, port);
     }
 }

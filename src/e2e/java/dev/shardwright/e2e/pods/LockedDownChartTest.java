@@ -20,8 +20,10 @@ import dev.shardwright.e2e.harness.TestNamespaces;
 import dev.shardwright.e2e.harness.Waiting;
 import dev.shardwright.e2e.harness.clients.IdlePod;
 import dev.shardwright.e2e.harness.external.S3Server;
+import dev.shardwright.e2e.harness.manual.ManualPage;
 import dev.shardwright.e2e.harness.run.Disturbance;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,7 +51,7 @@ class LockedDownChartTest {
               networkPolicy: {httpFrom: [{podSelector: {matchLabels: {app: application}}}]}
             """;
 
-    /** Each pod may send to its neighbors, so only the operator's policy decides which of them reaches a node. */
+    /** The clients may send anything, so only the operator's policy decides which of them reaches a node. */
     private static final String POLICIES = """
             apiVersion: networking.k8s.io/v1
             kind: NetworkPolicy
@@ -58,14 +60,11 @@ class LockedDownChartTest {
             ---
             apiVersion: networking.k8s.io/v1
             kind: NetworkPolicy
-            metadata: {name: egress}
+            metadata: {name: clients}
             spec:
-              podSelector: {}
+              podSelector: {matchExpressions: [{key: app, operator: In, values: [application, other]}]}
               policyTypes: [Egress]
-              egress:
-              - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
-              - {to: [{podSelector: {}}], ports: [{port: 9200}, {port: 9300}]}
-              - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}}]
+              egress: [{}]
             """;
 
     private static final String INDEX = """
@@ -82,17 +81,24 @@ class LockedDownChartTest {
     private final CompanyAuthority issuer = CompanyAuthority.root("company", "RSA", start.plus(Duration.ofDays(900)));
 
     private TestNamespace namespace;
-    private TestNamespace bucket;
+    private ManualPage page;
     private S3Server storage;
     private Resources resources;
     private Cluster cluster;
 
     @Test
     @DisplayName("a backup, a changed mapping, a renewal and a recovery work, and another pod cannot reach the port")
-    void everythingWorks(TestNamespaces namespaces, Operator operator, LocalKubernetes local) {
+    void everythingWorks(TestNamespaces namespaces, Operator operator, LocalKubernetes local) throws IOException {
         operator.awaitReady();
+        TestNamespace bucket = namespaces.open("bucket");
+        // The DNS server of dev/cluster is no pod.
+        page = ManualPage.read("docs/pods.md")
+                .with("{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}", "")
+                .with(
+                        "ipBlock: {cidr: 203.0.113.0/24}",
+                        "namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: " + bucket.name() + "}}")
+                .with("port: 443", "port: 8080");
         local.enforcingPolicies(() -> {
-            bucket = namespaces.open("bucket");
             storage = S3Server.deploy(bucket).bucket("backups");
             namespace = namespaces.open("locked");
             resources = new Resources(namespace);
@@ -118,7 +124,8 @@ class LockedDownChartTest {
     }
 
     private void lockDown() {
-        namespace.enforce("restricted").apply(POLICIES.formatted(bucket.name()));
+        namespace.enforce("restricted").apply(POLICIES);
+        namespace.apply(page.block("name: search-egress"));
         namespace.apply(storage.keys().credentials("keys"));
         issue("http", 100);
         issue("transport", 101);
