@@ -1387,6 +1387,22 @@ spec:
                 transport:
                   description: The port on which nodes talk to each other.
                   properties:
+                    tls:
+                      description: "TLS of the transport port. Default: a certificate\
+                        \ that the operator issues."
+                      properties:
+                        secretName:
+                          description: "Secret with your own certificate, which all\
+                            \ nodes share: tls.crt, tls.key, and its issuer in tls.crt\
+                            \ or ca.crt. It needs the usages digital signature, server\
+                            \ auth and client auth. Whoever has such a certificate\
+                            \ from the same issuer can join the cluster. Setting,\
+                            \ renewing or removing it restarts no node. Default: the\
+                            \ operator issues one."
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      type: object
                     trustedCAs:
                       description: "More certificate authorities that the nodes trust\
                         \ on the transport port, for cross-cluster search or a takeover.\
@@ -1653,6 +1669,9 @@ spec:
                         type: string
                       notAfter:
                         description: When it expires (RFC 3339).
+                        type: string
+                      notBefore:
+                        description: When it began to be valid (RFC 3339).
                         type: string
                       rotation:
                         description: "Progress of the replacement of this certificate\

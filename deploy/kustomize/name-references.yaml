@@ -90,6 +90,7 @@ nameReference:
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/auth/elasticUser/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/http/tls/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/http/tls/trustSecrets}
+      - {group: shardwright.dev, kind: ElasticCluster, path: spec/transport/tls/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/certificates/authoritySecretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/license/secretName}
       - {group: shardwright.dev, kind: ElasticCluster, path: spec/secureSettings/secretName}

@@ -162,17 +162,21 @@ spec:
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/BreakerTripped.md
     - name: shardwright-operator
       rules:
-        # The operator renews its own certificates earlier.
+        # The operator and cert-manager renew when a third of the lifetime is left, so a short one does not alert while that works.
         - alert: CertificateEnds
-          expr: shardwright_certificate_expiration_timestamp_seconds - time() < 30 * 86400
-          for: 1h
+          expr: >-
+            shardwright_certificate_expiration_timestamp_seconds - time() < 30 * 86400
+            unless shardwright_certificate_expiration_timestamp_seconds - time() > shardwright_certificate_lifetime_seconds / 10
+          for: 5m
           labels: {severity: warning}
           annotations:
             summary: 'The certificate {{ $labels.certificate }} of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} expires in {{ $value | humanizeDuration }}.'
             runbook_url: https://github.com/shardwright/shardwright/blob/main/docs/runbooks/CertificateEnds.md
         - alert: CertificateEnds
-          expr: shardwright_certificate_expiration_timestamp_seconds - time() < 7 * 86400
-          for: 1h
+          expr: >-
+            shardwright_certificate_expiration_timestamp_seconds - time() < 7 * 86400
+            unless shardwright_certificate_expiration_timestamp_seconds - time() > shardwright_certificate_lifetime_seconds / 30
+          for: 5m
           labels: {severity: critical}
           annotations:
             summary: 'The certificate {{ $labels.certificate }} of Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} expires in {{ $value | humanizeDuration }}.'

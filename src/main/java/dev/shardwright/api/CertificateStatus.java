@@ -12,6 +12,9 @@ public record CertificateStatus(
                 + " transport-ca, http-ca and client-ca: the certificate authority that signed it.")
         String name,
 
+        @JsonPropertyDescription("When it began to be valid (RFC 3339).")
+        String notBefore,
+
         @Required @JsonPropertyDescription("When it expires (RFC 3339).")
         String notAfter,
 

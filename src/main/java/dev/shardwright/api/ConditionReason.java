@@ -479,6 +479,18 @@ public enum ConditionReason implements Reason {
             "your HTTP certificate or one of its issuers expires in 30 days, or in a tenth of its lifetime if that is"
                     + " less. This blocks no change",
             "renew it, or [change to the operator's](certificates.md#change-to-the-operators-certificate)"),
+    TransportCertificateUnusable(
+            CredentialsValid,
+            "False",
+            "the Secret of `transport.tls.secretName` is missing, has expired, or has a certificate that nodes must not get."
+                    + " They keep their current one",
+            "correct or renew [the certificate](certificates.md#use-your-own-certificate-between-nodes), or remove the field"),
+    TransportCertificateEnds(
+            CredentialsValid,
+            "False",
+            "your transport certificate or its issuer expires in 30 days, or in a tenth of its lifetime if that is less."
+                    + " After that, a node that starts cannot join",
+            "renew it, or remove `transport.tls.secretName`"),
     TrustSecretUnusable(
             CredentialsValid,
             "False",

@@ -218,7 +218,7 @@ public record ElasticClusterSpec(
         volumeRetention = volumeRetention == null ? VolumeRetention.Retain : volumeRetention;
         networkPolicy = networkPolicy == null ? new NetworkPolicySpec(null, null) : networkPolicy;
         metadata = metadata == null ? new CommonMetadata(null, null) : metadata;
-        transport = transport == null ? new Transport(null) : transport;
+        transport = transport == null ? new Transport(null, null) : transport;
     }
 
     /** The registry of the official images. */

@@ -108,7 +108,9 @@ final class RequeuePolicy {
             pauses.add(CHANGING);
         }
         // A certificate that is not valid yet becomes valid.
-        if (!report.plan().problems().isEmpty()) {
+        if (!report.plan().problems().isEmpty()
+                || report.credentials().warnings().stream()
+                        .anyMatch(warning -> warning.reason() == ConditionReason.TransportCertificateUnusable)) {
             pauses.add(SLOWEST);
         }
         // No event says when ILM or Watcher can be started again after a recovery.

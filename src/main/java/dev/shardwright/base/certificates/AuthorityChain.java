@@ -1,5 +1,6 @@
 package dev.shardwright.base.certificates;
 
+import java.util.Comparator;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,13 @@ public record AuthorityChain(List<X509Certificate> certificates) {
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Instant::compareTo)
                 .orElse(Instant.MIN);
+    }
+
+    /** The certificate that expires first. */
+    public Optional<CertificateInfo> firstToEnd() {
+        return certificates.stream()
+                .min(Comparator.comparing(X509Certificate::getNotAfter))
+                .flatMap(CertificateInfo::of);
     }
 
     /** Whether all of them have begun to be valid. */

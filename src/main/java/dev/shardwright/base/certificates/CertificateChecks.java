@@ -21,6 +21,7 @@ public final class CertificateChecks {
     private final CachedResults<SuppliedAuthority> suppliedAuthorities = new CachedResults<>();
     private final CachedResults<AuthorityChain> chains = new CachedResults<>();
     private final CachedResults<ServerChain> servers = new CachedResults<>();
+    private final CachedResults<PeerCertificate> peers = new CachedResults<>();
     private final CachedResults<Optional<String>> roots = new CachedResults<>();
     private final Supplier<List<X509Certificate>> publicRoots;
 
@@ -116,6 +117,11 @@ public final class CertificateChecks {
     public ServerChain serversOf(CertificateAuthority authority, String trustedPem) {
         String chain = authority.withIssuers();
         return servers.of(() -> ServerChain.ofAuthority(chain, trustedPem), "authority", chain, trustedPem);
+    }
+
+    /** The cached result of {@link PeerCertificate#of}. */
+    public PeerCertificate peer(String chainPem, String authorityPem) {
+        return peers.of(() -> PeerCertificate.of(chainPem, authorityPem, publicRoots.get()), chainPem, authorityPem);
     }
 
     /** The cached result of {@link ServerChain#missingRoot}. */

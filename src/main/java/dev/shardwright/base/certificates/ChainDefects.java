@@ -80,8 +80,21 @@ final class ChainDefects {
                 .map(name -> "has an issuer whose name constraints do not allow " + name);
     }
 
+    /** Why nodes must not show a certificate to each other, although it may be good for a server. */
+    static Optional<String> ofPeer(X509Certificate certificate) {
+        Optional<String> defect = Optional.empty();
+        if (certificate.getBasicConstraints() >= 0) {
+            defect = Optional.of("is a certificate authority (CA:TRUE), whose key must not be in the pods");
+        } else if (!isFor(certificate, KeyPurposeId.id_kp_clientAuth)) {
+            defect = Optional.of("lacks the extended key usage clientAuth, and each node is a client of the others");
+        } else if (!allows(certificate, DIGITAL_SIGNATURE)) {
+            defect = Optional.of("lacks the key usage digitalSignature");
+        }
+        return defect.map(text -> named(certificate) + " " + text + ": replace it");
+    }
+
     private static Optional<String> ofAny(X509Certificate certificate) {
-        if (!isForServers(certificate)) {
+        if (!isFor(certificate, KeyPurposeId.id_kp_serverAuth)) {
             return Optional.of("lacks the extended key usage serverAuth");
         }
         if (certificate.hasUnsupportedCriticalExtension()) {
@@ -104,10 +117,10 @@ final class ChainDefects {
     }
 
     /** OpenSSL does not take anyExtendedKeyUsage for serverAuth. */
-    private static boolean isForServers(X509Certificate certificate) {
+    private static boolean isFor(X509Certificate certificate, KeyPurposeId purpose) {
         try {
             List<String> purposes = certificate.getExtendedKeyUsage();
-            return purposes == null || purposes.contains(KeyPurposeId.id_kp_serverAuth.getId());
+            return purposes == null || purposes.contains(purpose.getId());
         } catch (CertificateParsingException e) {
             return false;
         }

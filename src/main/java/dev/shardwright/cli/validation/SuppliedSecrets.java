@@ -1,5 +1,6 @@
 package dev.shardwright.cli.validation;
 
+import dev.shardwright.cluster.security.tls.TransportCertificate;
 import dev.shardwright.api.Auth;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -84,6 +85,12 @@ public record SuppliedSecrets(ElasticCluster cluster, Function<String, Optional<
         String http = spec.http().tls().secretName();
         if (isKnown(http)) {
             HttpCertificateCopy.of(http, secrets.apply(http), StoredCertificate.of(http, Optional.empty()), checks, now)
+                    .problem()
+                    .ifPresent(problems::add);
+        }
+        String transport = spec.transport().tls().secretName();
+        if (isKnown(transport)) {
+            TransportCertificate.of(transport, secrets.apply(transport), true, checks, now)
                     .problem()
                     .ifPresent(problems::add);
         }

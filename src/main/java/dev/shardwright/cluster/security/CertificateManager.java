@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.cluster.security.tls.TransportCertificate;
+import dev.shardwright.cluster.security.tls.WantedSigners;
+import dev.shardwright.cluster.security.tls.Signer;
 import dev.shardwright.api.CertificateStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -46,6 +49,7 @@ final class CertificateManager {
     private final Instant now;
     private final Optional<Secret> authoritiesSecret;
     private final StoredCertificate transport;
+    private final TransportCertificate ownTransport;
     private final AddedAuthorities trustedCAs;
     private final boolean published;
     private final HttpSecret httpSecret;
@@ -54,11 +58,13 @@ final class CertificateManager {
     private final List<Problem> warnings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
+    /** @param allowsRsa whether all nodes can connect to each other if their transport certificate has an RSA key */
     CertificateManager(
             ElasticCluster cluster,
             Function<String, Optional<Secret>> existing,
             Function<String, Optional<Secret>> userSecrets,
             Function<String, Optional<ConfigMap>> userConfigMaps,
+            boolean allowsRsa,
             CertificateChecks checks,
             Instant now) {
         String name = cluster.getMetadata().getName();
@@ -77,6 +83,10 @@ final class CertificateManager {
         this.published = existing.apply(Names.transportAuthority(name)).isPresent();
         this.httpSecret = HttpSecret.read(Names.httpCertificates(name), existing.apply(Names.httpCertificates(name)));
         this.http = httpSecret.own();
+        String source = cluster.getSpec().transport().tls().secretName();
+        this.ownTransport = source == null
+                ? TransportCertificate.NONE
+                : TransportCertificate.of(source, userSecrets.apply(source), allowsRsa, checks, now);
     }
 
     /**
@@ -117,28 +127,58 @@ final class CertificateManager {
             warning.ifPresent(warnings::add);
         } else if (offered.orElse(null) instanceof UserAuthority.Invalid invalid) {
             if (stored.isEmpty()) {
-                problems.add(invalid.problem());
-                return new Result(List.of(), List.of(), Optional.empty(), List.of(), false, warnings, problems);
+                return refused(invalid.problem());
             }
             warnings.add(invalid.warning());
             supplied = stored.get().current().supplied();
         }
-        Authorities before = stored.isPresent()
-                ? stored.get()
-                : Authorities.first(AuthorityPair.create(name, supplied, checks, now), trigger());
-        RotationContext context = context(withClients(before), supplied, loaded);
+        if (stored.isEmpty() && ownTransport.problem().isPresent()) {
+            return refused(ownTransport.problem().get());
+        }
+        ownTransport.warning().ifPresent(warnings::add);
+        Optional<StoredCertificate> ownHttp = supplied();
+        WantedSigners wanted = wanted(supplied, ownHttp, stored.map(Authorities::current));
+        Authorities before = stored.orElseGet(
+                () -> Authorities.first(AuthorityPair.create(name, wanted, checks, now), trigger()));
+        RotationContext context = context(completed(before, wanted), wanted, loaded);
         RotationStep step = RotationStep.of(context);
-        Authorities authorities = withClients(step.take(context, name));
+        Authorities authorities = completed(step.take(context, name), wanted);
 
         CertificateIssuer issuer = new CertificateIssuer(name, authorities, step, checks, now, warnings::add);
-        RotationContext after = context(authorities, supplied, loaded);
+        RotationContext after = context(authorities, wanted, loaded);
         return kept(
                 Optional.of(after),
                 issuer.transport(transport, names.transport()),
-                issuesHttp()
+                issuesHttp(authorities)
                         ? Optional.of(issuedHttp(issuer.http(http, names.http()), after))
-                        : supplied().map(own -> suppliedHttp(own, authorities)),
-                issuer.client(client.stored(), client.names()));
+                        : (issuesHttp() ? Optional.of(http) : ownHttp).map(own -> suppliedHttp(own, authorities)),
+                issuer.client(client.stored()));
+    }
+
+    private Result refused(Problem problem) {
+        problems.add(problem);
+        return new Result(List.of(), List.of(), Optional.empty(), List.of(), false, warnings, problems);
+    }
+
+    /**
+     * Beside the user's transport certificate, the HTTP port has an authority only while that is of use: it issues the
+     * certificate, nodes still have one from it, or subjectAltNames prepare the change to it.
+     */
+    private WantedSigners wanted(
+            Optional<CertificateAuthority> supplied,
+            Optional<StoredCertificate> ownHttp,
+            Optional<AuthorityPair> current) {
+        Optional<Signer.WithoutKey> leaf = ownTransport.problem().isPresent()
+                ? current.flatMap(pair -> pair.transport().withoutKey())
+                : ownTransport.usable();
+        boolean needsHttp = leaf.isEmpty()
+                || issuesHttp()
+                || !tls.subjectAltNames().isEmpty()
+                || current.flatMap(AuthorityPair::http)
+                        .flatMap(authority -> ownHttp.flatMap(StoredCertificate::certificate)
+                                .filter(pem -> checks.hasIssued(authority, pem)))
+                        .isPresent();
+        return new WantedSigners(supplied, leaf, needsHttp);
     }
 
     private HttpSecret issuedHttp(StoredCertificate issued, RotationContext context) {
@@ -147,9 +187,11 @@ final class CertificateManager {
     }
 
     private HttpSecret suppliedHttp(StoredCertificate own, Authorities authorities) {
-        return tls.trustSecrets().isEmpty()
-                ? HttpSecret.of(own)
-                : HttpSecret.announcing(own, authorities.trustedHttp());
+        return authorities
+                .trustedHttp()
+                .filter(unused -> issuesHttp() || !tls.trustSecrets().isEmpty())
+                .map(trusted -> HttpSecret.announcing(own, trusted))
+                .orElseGet(() -> HttpSecret.of(own));
     }
 
     private Optional<UserAuthority> userAuthority(CertificateNames names, Optional<Authorities> stored) {
@@ -163,16 +205,20 @@ final class CertificateManager {
         UserAuthority offered = UserAuthority.of(source, secret, requests, checks, now);
         if (issuesHttp() && offered instanceof UserAuthority.Valid valid) {
             Optional<CertificateAuthority> current =
-                    stored.map(authorities -> authorities.current().http());
+                    stored.flatMap(authorities -> authorities.current().http());
             return Optional.of(valid.forClients(secret.orElseThrow(), current, checks, now));
         }
         return Optional.of(offered);
     }
 
-    private Authorities withClients(Authorities authorities) {
-        return tls.asksClients() || authorities.current().client().isPresent()
-                ? authorities.withClients(cluster.getMetadata().getName(), checks, now)
-                : authorities;
+    /** With the changes for which no node has to wait. */
+    private Authorities completed(Authorities authorities, WantedSigners wanted) {
+        String name = cluster.getMetadata().getName();
+        Authorities all = wanted.transport().map(authorities::renewed).orElse(authorities);
+        if (issuesHttp() && !issuesHttp(all) && !httpSecret.isValid(checks, now)) {
+            all = all.withHttp(name, wanted, checks, now);
+        }
+        return tls.asksClients() || all.current().client().isPresent() ? all.withClients(name, checks, now) : all;
     }
 
     private Optional<String> trigger() {
@@ -181,6 +227,11 @@ final class CertificateManager {
 
     private boolean issuesHttp() {
         return tls.enabled() && tls.secretName() == null;
+    }
+
+    /** Until a new authority for the HTTP port has reached the clients, nodes keep the user's certificate. */
+    private boolean issuesHttp(Authorities authorities) {
+        return issuesHttp() && authorities.current().http().isPresent();
     }
 
     /**
@@ -238,10 +289,12 @@ final class CertificateManager {
         List<String> trusted = new ArrayList<>();
         httpTrust.ifPresent(trusted::add);
         authorities
-                .map(Authorities::trustedHttp)
+                .flatMap(Authorities::trustedHttp)
                 .filter(pem -> tls.enabled() && !trusted.contains(pem))
                 .ifPresent(trusted::add);
-        Optional<String> pinned = tls.secretName() == null ? earlier : newHttp.flatMap(StoredCertificate::certificate);
+        boolean isOwnHttp = tls.secretName() != null
+                || authorities.filter(a -> !issuesHttp(a)).isPresent();
+        Optional<String> pinned = isOwnHttp ? newHttp.flatMap(StoredCertificate::certificate) : earlier;
         // Kibana and applications get these and the pinned chain. OpenSSL accepts them only together with the root.
         pinned.flatMap(chain -> checks.missingRoot(chain, String.join("\n", trusted) + "\n" + chain))
                 .ifPresent(trusted::add);
@@ -254,7 +307,7 @@ final class CertificateManager {
                         .of(
                                 newTransport,
                                 newHttpSecret,
-                                tls.secretName() != null,
+                                isOwnHttp,
                                 tls.asksClients() ? newClient : Optional.empty()),
                 earlier.isPresent()
                         || authorities
@@ -281,21 +334,22 @@ final class CertificateManager {
 
     private RotationContext context(
             Authorities authorities,
-            Optional<CertificateAuthority> supplied,
+            WantedSigners wanted,
             Optional<Map<String, Set<String>>> loaded) {
         AuthorityPair signers = authorities.current();
         List<Leaf> leaves = new ArrayList<>();
         leaves.add(leaf(signers.transport(), authorities.trustedTransport(), transport));
-        if (issuesHttp()) {
-            leaves.add(leaf(signers.http(), authorities.trustedHttp(), http));
+        if (issuesHttp(authorities)) {
+            Signer signer = new Signer.WithKey(signers.http().orElseThrow());
+            leaves.add(leaf(signer, authorities.trustedHttp().orElseThrow(), http));
         }
         Optional<Leaf> ofClients = signers.client()
                 .map(signer -> leaf(signer, authorities.trustedClients().orElseThrow(), client.stored()));
         return new RotationContext(
-                authorities, leaves, ofClients, tls.asksClients(), supplied, trigger(), loaded, checks, now);
+                authorities, leaves, ofClients, tls.asksClients(), wanted, trigger(), loaded, checks, now);
     }
 
-    private static Leaf leaf(CertificateAuthority signer, String wantedTrust, StoredCertificate stored) {
+    private static Leaf leaf(Signer signer, String wantedTrust, StoredCertificate stored) {
         return new Leaf(signer, wantedTrust, stored.certificate(), stored.trust());
     }
 

@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.security;
 
+import dev.shardwright.base.kubernetes.pods.TlsSpecCheck;
+import dev.shardwright.cluster.plan.spec.TlsPolicyRule;
+import dev.shardwright.base.kubernetes.pods.TlsPolicy;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.certificates.CertificateChecks;
@@ -31,10 +34,12 @@ import java.util.stream.Stream;
 public final class CredentialsManager {
     private final CertificateChecks checks = new CertificateChecks();
     private final RunningKeystore keystore = new RunningKeystore();
+    private List<TlsPolicy> policies = List.of();
 
     /** Takes the pods of the nodes for the next {@link #reconcile}. */
     public void follow(List<Pod> pods) {
         keystore.follow(pods);
+        policies = TlsPolicyRule.ofTransport(pods);
     }
 
     /**
@@ -68,8 +73,9 @@ public final class CredentialsManager {
         Function<String, Optional<Secret>> stored = secret -> read.computeIfAbsent(secret, cached);
         Function<String, Optional<Secret>> existing =
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
+        boolean allowsRsa = TlsSpecCheck.allowsRsa(cluster.getSpec(), policies);
         CertificateManager.Result certificates =
-                new CertificateManager(cluster, existing, userSecrets, userConfigMaps, checks, now).reconcile(loaded);
+                new CertificateManager(cluster, existing, userSecrets, userConfigMaps, allowsRsa, checks, now).reconcile(loaded);
         Optional<Secret> ofNodes = existing.apply(Names.secureSettings(name));
         SecureSettings mounted = SecureSettings.of(cluster, ofNodes);
         Optional<Secret> onTrial = existing.apply(Names.nextSecureSettings(name))

@@ -138,6 +138,7 @@ public record TrustSecrets(ElasticCluster cluster, Function<String, Optional<Sec
     private boolean isSource(String name) {
         ElasticClusterSpec spec = cluster.getSpec();
         return name.equals(spec.http().tls().secretName())
+                || name.equals(spec.transport().tls().secretName())
                 || name.equals(spec.certificates().authoritySecretName())
                 || Stream.concat(spec.transport().trustedCAs().stream(), spec.http().tls().clientCAs().stream())
                         .map(CaRef::secretName)

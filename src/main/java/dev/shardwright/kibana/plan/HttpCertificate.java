@@ -1,5 +1,6 @@
 package dev.shardwright.kibana.plan;
 
+import java.util.stream.Stream;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
@@ -50,9 +51,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
     private static HttpCertificate issued(KibanaView view, StoredCertificate stored, CertificateChecks checks) {
         Instant now = view.now();
         String service = KibanaNames.service(view.name());
-        Optional<Secret> authority = view.own(Secret.class, KibanaNames.authority(view.name()));
-        CertificateAuthority issuer = SecretData.text(authority, CERTIFICATE)
-                .flatMap(pem -> SecretData.text(authority, KEY).flatMap(key -> checks.authority(pem, key)))
+        CertificateAuthority issuer = authority(view, checks)
                 .filter(known -> !checks.expiresSoon(known, now))
                 .orElseGet(() -> CertificateAuthority.create(service, now, LIFETIME_OF_AUTHORITY));
         StoredCertificate leaf = leaf(view.kibana(), ClusterDomain.current(), stored, issuer, checks, now);
@@ -68,6 +67,12 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
                         .filter(name -> !LeafRequest.isName(name))
                         .findFirst()
                         .map(text -> new ResourceFinding(KibanaReason.InvalidSpec, LeafRequest.notAName(text))));
+    }
+
+    private static Optional<CertificateAuthority> authority(KibanaView view, CertificateChecks checks) {
+        Optional<Secret> stored = view.own(Secret.class, KibanaNames.authority(view.name()));
+        return SecretData.text(stored, CERTIFICATE)
+                .flatMap(pem -> SecretData.text(stored, KEY).flatMap(key -> checks.authority(pem, key)));
     }
 
     /**
@@ -106,13 +111,22 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
         return names;
     }
 
-    /** Pods keep the last valid copy. */
+    /** Pods keep the last valid copy. When that is the user's, an earlier authority loses its key. */
     private static HttpCertificate copied(KibanaView view, StoredCertificate stored, CertificateChecks checks) {
         String source = view.spec().http().tls().secretName();
         HttpCertificateCopy own =
                 HttpCertificateCopy.of(source, view.secrets().get(source), stored, checks, view.now());
+        Optional<Secret> retired = authority(view, checks)
+                .filter(earlier -> stored.certificate()
+                        .filter(pem -> !checks.hasIssued(earlier, pem))
+                        .isPresent())
+                .map(earlier -> SecretData.of(
+                        view.kibana(),
+                        KibanaNames.authority(view.name()),
+                        Map.of(CERTIFICATE, earlier.certificatePem())));
         return new HttpCertificate(
-                own.copy().map(copy -> copy.secret(view.kibana())).stream().toList(),
+                Stream.concat(own.copy().map(copy -> copy.secret(view.kibana())).stream(), retired.stream())
+                        .toList(),
                 own.copy().flatMap(StoredCertificate::certificate),
                 own.message().map(message -> new ResourceFinding(KibanaReason.SecretMissing, message)));
     }

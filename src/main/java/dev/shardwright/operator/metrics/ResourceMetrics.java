@@ -95,6 +95,11 @@ final class ResourceMetrics {
                     ElasticCluster.class,
                     ResourceMetrics::certificates),
             new Metric<>(
+                    "shardwright_certificate_lifetime_seconds",
+                    "For how long a certificate of an ElasticCluster is valid in all.",
+                    ElasticCluster.class,
+                    ResourceMetrics::lifetimes),
+            new Metric<>(
                     "shardwright_license_expiration_timestamp_seconds",
                     "When the license of an ElasticCluster expires, in seconds since 1970.",
                     ElasticCluster.class,
@@ -297,6 +302,18 @@ final class ResourceMetrics {
                         .map(end -> new Sample(
                                 bothNames(cluster) + "," + labels("certificate", certificate.name()),
                                 end.getEpochSecond())));
+    }
+
+    private static Stream<Sample> lifetimes(ElasticCluster cluster) {
+        return status(cluster)
+                .map(ElasticClusterStatus::certificates)
+                .flatMap(List::stream)
+                .flatMap(certificate -> Timestamps.parse(certificate.notBefore())
+                        .flatMap(begin -> Timestamps.parse(certificate.notAfter())
+                                .map(end -> new Sample(
+                                        bothNames(cluster) + "," + labels("certificate", certificate.name()),
+                                        end.getEpochSecond() - begin.getEpochSecond())))
+                        .stream());
     }
 
     private static Stream<Sample> license(ElasticCluster cluster) {

@@ -267,6 +267,27 @@ class AlertsTest {
     }
 
     @Test
+    void endOfACertificateFollowsItsLifetime() throws IOException, InterruptedException {
+        for (int[] days : new int[][] {{30, 29}, {30, 5}, {90, 14}, {3650, 31}}) {
+            Map<String, String> series = new TreeMap<>(HEALTHY);
+            series.putAll(certificate(days[0] * 24, days[1] * 24));
+            expect(test("has time", series), 61, List.of());
+        }
+        fault(10, "CertificateEnds warning", certificate(30 * 24, 48));
+        fault(10, "CertificateEnds warning", certificate(365 * 24, 29 * 24));
+        fault(10, "CertificateEnds warning", certificate(24, 2));
+        fault(10, "CertificateEnds critical, CertificateEnds warning", certificate(30 * 24, 20));
+        run();
+    }
+
+    private static Map<String, String> certificate(int hoursInAll, int hoursLeft) {
+        String labels = "{namespace='prod',cluster='es',certificate='http'}";
+        return Map.of(
+                "shardwright_certificate_lifetime_seconds" + labels, hoursInAll * 3600 + "x90",
+                "shardwright_certificate_expiration_timestamp_seconds" + labels, hoursLeft * 3600 + "x90");
+    }
+
+    @Test
     void unreadableBucketOfAStandbyFiresOneAlert() throws IOException, InterruptedException {
         Map<String, String> unreadable = new TreeMap<>(Map.of(
                 condition("SnapshotRepository", "Ready", "False", "VerificationFailed"), "1x90",

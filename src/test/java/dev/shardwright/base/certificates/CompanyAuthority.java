@@ -38,6 +38,20 @@ public record CompanyAuthority(String name, KeyPair keys, String certificate) {
         return create(name, keys(algorithm), Optional.empty(), end, Map.of());
     }
 
+    /** A certificate that is no authority, and that its own key has signed. */
+    public static CompanyAuthority selfSignedServer(Instant end) {
+        return create(
+                "server",
+                keys("EC"),
+                Optional.empty(),
+                end,
+                Map.of(
+                        Extension.basicConstraints,
+                        new BasicConstraints(false),
+                        Extension.keyUsage,
+                        new KeyUsage(KeyUsage.digitalSignature)));
+    }
+
     /** @param extensions replace those of a usual authority */
     public CompanyAuthority issues(
             String subject, String algorithm, Instant end, Map<ASN1ObjectIdentifier, ASN1Encodable> extensions) {

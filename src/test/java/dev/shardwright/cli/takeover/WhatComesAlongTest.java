@@ -336,6 +336,28 @@ class WhatComesAlongTest {
         assertThat(texts(spec.at("/http/tls/subjectAltNames"))).contains("old", "shop-es-http.search.svc");
     }
 
+    @ParameterizedTest
+    @CsvSource({"tls.key, nodes", "other.key, ''"})
+    @DisplayName("the user's transport certificate stays in use, unless the operator would refuse it")
+    void usersTransportCertificate(String key, String kept) {
+        World world = world(Fixture.ECK);
+        var leaf = Fixture.OLD_AUTHORITY.issue(LeafRequest.of("nodes", List.of()), Fixture.START, Duration.ofDays(90));
+        put(world, "nodes", "tls.crt", leaf.certificatePem());
+        put(world, "nodes", key, leaf.privateKeyPem());
+        put(world, "nodes", "ca.crt", Fixture.OLD_AUTHORITY.certificatePem());
+        world.api.edit(Kind.ECK, "shop", json -> ((ObjectNode) json.at("/spec/nodeSets/0"))
+                .setAll(ObjectJson.readYaml("""
+                        config:
+                          xpack.security.transport.ssl: {certificate: /n/tls.crt, key: /n/tls.key, certificate_authorities: /n/ca.crt}
+                        podTemplate:
+                          spec:
+                            containers: [{name: elasticsearch, volumeMounts: [{name: nodes, mountPath: /n}]}]
+                            volumes: [{name: nodes, secret: {secretName: nodes}}]
+                        """).orElseThrow()));
+
+        assertThat(printed(world).at("/spec/transport/tls/secretName").asText()).isEqualTo(kept);
+    }
+
     private static World world(Fixture fixture) {
         World world = new World(fixture, true, 1);
         world.api.beforeRead = () -> {};

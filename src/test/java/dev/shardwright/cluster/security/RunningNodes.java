@@ -59,6 +59,14 @@ public final class RunningNodes {
         throw new AssertionError("the rotation does not end");
     }
 
+    /** One node reads the Secrets as they are, and must then connect to the other one in both directions. */
+    public void oneReads(int index) {
+        reads(NAMES.get(index));
+        TlsPeer first = nodes.get(NAMES.getFirst()).transport();
+        TlsPeer last = nodes.get(NAMES.getLast()).transport();
+        assertThat(first.connectsTo(last, true) && last.connectsTo(first, true)).isTrue();
+    }
+
     private void reads(String name) {
         Optional<String> clients = store.text("es-client-certificate", "client-ca.crt");
         TlsPeer http = clients.map(trusted -> TlsPeer.of(store, "es-http-certs", trusted))

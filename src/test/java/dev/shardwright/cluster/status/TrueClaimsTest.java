@@ -48,8 +48,8 @@ class TrueClaimsTest {
         Instant soon = NOW.plusSeconds(300);
         Instant late = NOW.plus(Duration.ofDays(30));
         List<CertificateStatus> ends = List.of(
-                new CertificateStatus("http", soon.toString(), null),
-                new CertificateStatus("http-ca", late.toString(), null));
+                new CertificateStatus("http", null, soon.toString(), null),
+                new CertificateStatus("http-ca", null, late.toString(), null));
         assertThat(with(ends, List.of()).deadlines()).contains(soon).doesNotContain(late);
     }
 

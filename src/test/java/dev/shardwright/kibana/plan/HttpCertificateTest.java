@@ -1,5 +1,6 @@
 package dev.shardwright.kibana.plan;
 
+import java.util.HashMap;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,6 +47,36 @@ class HttpCertificateTest {
 
         assertThat(result.finding().orElseThrow().message()).contains("Secret mine", "ca.crt does not verify tls.crt");
         assertThat(result.certificate()).contains(files.get("tls.crt"));
+    }
+
+    @Test
+    void authorityLosesItsKeyWhenPodsHaveTheUsersCertificate() {
+        Instant end = NOW.plus(Duration.ofDays(90));
+        CompanyAuthority root = CompanyAuthority.root("root", "EC", end);
+        Map<String, String> files =
+                root.issuesServer(List.of("kibana"), end, Map.of()).secret(root);
+        Map<String, Secret> stored = new HashMap<>();
+        reconcile("{}", Map.of(), stored);
+
+        reconcile("{secretName: mine}", Map.of(), stored);
+        assertThat(stored.get("kb-kibana-ca").getData()).containsKey("ca.key");
+
+        reconcile("{secretName: mine}", files, stored);
+        reconcile("{secretName: mine}", files, stored);
+        assertThat(stored.get("kb-kibana-ca").getData()).containsOnlyKeys("ca.crt");
+
+        reconcile("{}", files, stored);
+        assertThat(stored.get("kb-kibana-ca").getData()).containsKey("ca.key");
+    }
+
+    private void reconcile(String tls, Map<String, String> files, Map<String, Secret> stored) {
+        Kibana kibana = Serialization.unmarshal(
+                "metadata: {name: kb, namespace: ns, uid: u}\nspec: {clusterRef: {name: es}, http: {tls: " + tls + "}}",
+                Kibana.class);
+        Map<String, Optional<Secret>> secrets = Map.of("mine", Optional.of(SecretData.of(kibana, "mine", files)));
+        HttpCertificate.of(KibanaView.of(kibana, NOW, secrets, List.copyOf(stored.values()), List.of()), checks)
+                .secrets()
+                .forEach(secret -> stored.put(secret.getMetadata().getName(), secret));
     }
 
     @Test

@@ -43,6 +43,8 @@ class MetricsEndpointTest {
                                 + "pool=\"hot\",reason=\"Steady\"} 2",
                         "shardwright_certificate_expiration_timestamp_seconds{namespace=\"prod\",cluster=\"search\","
                                 + "name=\"search\",certificate=\"http\"} 1809172800",
+                        "shardwright_certificate_lifetime_seconds{namespace=\"prod\",cluster=\"search\","
+                                + "name=\"search\",certificate=\"http\"} 86400",
                         "shardwright_license_expiration_timestamp_seconds{namespace=\"prod\",cluster=\"search\","
                                 + "type=\"trial\",secret=\"\"} 1809172800",
                         "shardwright_plan_nodes{namespace=\"prod\",name=\"search\",intent=\"Keep\",rule=\"none\"} 1",

@@ -47,7 +47,7 @@ final class ServedMetrics implements AutoCloseable {
               autoscaling:
               - {pool: hot, replicas: 2, reason: Steady}
               certificates:
-              - {name: http, notAfter: "2027-05-01T12:00:00Z"}
+              - {name: http, notBefore: "2027-04-30T12:00:00Z", notAfter: "2027-05-01T12:00:00Z"}
               license: {type: trial, notAfter: "2027-05-01T12:00:00Z"}
               conditions:
               - {type: Ready, status: "True", reason: AllNodesReady, message: 'all "nodes"'}

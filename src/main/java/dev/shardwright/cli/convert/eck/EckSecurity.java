@@ -1,5 +1,6 @@
 package dev.shardwright.cli.convert.eck;
 
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.kubernetes.Names;
@@ -58,7 +59,12 @@ final class EckSecurity {
 
     private void transport(Field tls) {
         authority(tls.get("certificate", "secretName"));
-        tls.get("selfSignedCertificates", "disabled").skipIf(false);
+        cluster.pools().forEach(pool -> TransportSecret.convert(cluster, pool));
+        Field disabled = tls.get("selfSignedCertificates", "disabled");
+        disabled.skipIf(false);
+        if (spec.at("/transport/tls").has("secretName")) {
+            disabled.skip();
+        }
         tls.get("certificateAuthorities", "configMapName").text().ifPresent(name -> {
             cluster.add("/transport/trustedCAs", spec.objectNode().put("configMapName", name));
             // ECK has no NetworkPolicy, and ours would stop the nodes of the other clusters.

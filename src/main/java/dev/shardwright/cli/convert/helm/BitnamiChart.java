@@ -236,7 +236,8 @@ public record BitnamiChart() implements Chart {
         if (tls) {
             ChartSecurity.httpCertificate(cluster, pool, "certs/tls.crt", "certs/tls.key", enabled);
         }
-        ChartSecurity.transportCertificate(cluster, pool, "certs/tls.crt", enabled);
+        ChartSecurity.transportCertificate(
+                cluster, pool, "certs/tls.crt", List.of("certs/tls.crt", "certs/tls.key", "certs/ca.crt"), enabled);
         ChartSecurity.skipGenerated(cluster, pool);
     }
 

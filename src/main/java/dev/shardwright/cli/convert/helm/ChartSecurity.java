@@ -1,5 +1,7 @@
 package dev.shardwright.cli.convert.helm;
 
+import java.util.List;
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -47,10 +49,12 @@ final class ChartSecurity {
         }
     }
 
-    static void transportCertificate(ClusterDraft cluster, PoolDraft pool, String certificate, Field from) {
-        if (!isGenerated(cluster, pool, certificate)) {
-            from.warn("the operator issues the transport certificates. To issue them from your authority, set"
-                    + " certificates.authoritySecretName");
+    /** @param files those of the certificate, its key and its authorities, if they are in PEM format */
+    static void transportCertificate(
+            ClusterDraft cluster, PoolDraft pool, String certificate, List<String> files, Field from) {
+        if (!isGenerated(cluster, pool, certificate) && !TransportSecret.convert(cluster, pool, files, from)) {
+            from.warn("the operator issues the transport certificates. To keep yours, put it into a Secret as tls.crt,"
+                    + " tls.key and ca.crt, and name that in transport.tls.secretName");
         }
     }
 

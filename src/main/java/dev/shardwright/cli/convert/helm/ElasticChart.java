@@ -1,5 +1,6 @@
 package dev.shardwright.cli.convert.helm;
 
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Names;
@@ -94,8 +95,9 @@ public record ElasticChart() implements Chart {
             certificate.ifPresent(
                     given -> ChartSecurity.httpCertificate(cluster, pool, given.text(), key, given.field()));
         }
-        certificate(settings, SECURITY + "transport.ssl.")
-                .ifPresent(given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), given.field()));
+        List<String> files = TransportSecret.files(settings);
+        certificate(settings, TransportSecret.SSL)
+                .ifPresent(given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), files, given.field()));
         settings.skipIf(SECURITY + "transport.ssl.enabled", "false");
         ChartSecurity.skipGenerated(cluster, pool);
     }

@@ -52,8 +52,9 @@ public final class FieldAdvice {
                             + Labels.CLUSTER),
             new Advice(
                     "spec.transport.tls",
-                    "the operator issues the transport certificates, and nodes check no names in them. For your own"
-                            + " authority, use certificates.authoritySecretName or transport.trustedCAs"),
+                    "all nodes share one transport certificate, and check no names in it. For your own, use"
+                            + " transport.tls.secretName. For your own authority, use certificates.authoritySecretName or"
+                            + " transport.trustedCAs"),
             new Advice(
                     ".*volumeClaimTemplates\\[.*\\].spec",
                     "storage has only a size and classes, and claims are ReadWriteOnce. Choose volumes with a"

@@ -1,5 +1,6 @@
 package dev.shardwright.cli.takeover.preflight;
 
+import dev.shardwright.base.certificates.PeerCertificate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.certificates.CertificateAuthority;
@@ -53,6 +54,7 @@ final class KeptCertificate {
 
     /** Completes spec.http.tls, and returns the Secrets to create for it. */
     List<Secret> addToResource() {
+        checkTransport();
         boolean disabled = spec.at("/http/tls/disabled").asBoolean();
         if (!security.isEnabled()) {
             if (!disabled && !spec.at("/http/tls/secretName").isTextual()) {
@@ -67,6 +69,28 @@ final class KeptCertificate {
             continueTls();
         }
         return copies;
+    }
+
+    /** No client depends on the transport certificate. So one that goes with the old owner, or is refused, is not kept. */
+    private void checkTransport() {
+        String name = spec.at("/transport/tls/secretName").asText();
+        if (name.isEmpty()) {
+            return;
+        }
+        Secret secret = facts.usersSecret(name).orElse(null);
+        Optional<String> refusal = secret == null
+                ? Optional.of("it is missing or belongs to the old owner")
+                : PeerCertificate.refusal(
+                        Data.text(secret, "tls.crt"),
+                        Data.text(secret, "tls.key"),
+                        Data.text(secret, AUTHORITY),
+                        new CertificateChecks(),
+                        facts.now());
+        refusal.ifPresent(why -> {
+            spec.withObject("/transport").remove("tls");
+            findings.change("The new nodes get a transport certificate from the operator, and not that in Secret " + name
+                    + ": " + why + ". You can set spec.transport.tls.secretName after the takeover.");
+        });
     }
 
     private void continueTls() {

@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.plan.spec;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.ConditionReason;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
  * Holds TLS versions and ciphers with which the operator, the probe or other nodes could not connect to a node. A trial cannot
  * find them: such a node starts, and only its handshakes fail.
  */
-final class TlsPolicyRule {
+public final class TlsPolicyRule {
     private TlsPolicyRule() {}
 
     static List<Problem> check(ElasticCluster cluster, Observation seen) {
@@ -75,6 +76,11 @@ final class TlsPolicyRule {
             }
         }
         return policies;
+    }
+
+    /** The transport policies that these pods have. */
+    public static List<TlsPolicy> ofTransport(List<Pod> pods) {
+        return pods.stream().map(pod -> ofTransport(pod.getMetadata())).distinct().toList();
     }
 
     /** The transport policy of a pod or a pod template. Releases without the file in an annotation allowed only the default. */

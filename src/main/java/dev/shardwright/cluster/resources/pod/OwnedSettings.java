@@ -85,7 +85,7 @@ public final class OwnedSettings {
         PREFIXES.put("xpack.security.http.ssl.", "use http.tls");
         PREFIXES.put(
                 "xpack.security.transport.ssl.",
-                "the operator issues the transport certificates; for your own authority, use certificates.authoritySecretName");
+                "use transport.tls.secretName, or certificates.authoritySecretName for your own authority");
         PREFIXES.put("xpack.security.authc.realms.file.", "use auth.users and auth.roles");
     }
 

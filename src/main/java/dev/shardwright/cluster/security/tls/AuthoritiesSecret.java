@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.security.tls;
 
+import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.certificates.CertificateChecks;
@@ -24,6 +25,11 @@ public final class AuthoritiesSecret {
     /** Exists only for an authority that the user supplied. */
     private static final String CHAIN = "chain.crt";
 
+    /** Follows the name of an authority without a key, for the one certificate that it has signed. */
+    private static final String LEAF = "-leaf";
+
+    private static final String MARKER = "marker.crt";
+
     private AuthoritiesSecret() {}
 
     /** Reads the authorities from their Secret. The result is empty if a part is missing or not valid. */
@@ -42,7 +48,8 @@ public final class AuthoritiesSecret {
                         next,
                         previous,
                         Labels.annotation(secret, Labels.ROTATION_TRIGGER),
-                        Labels.annotation(secret, Labels.ROTATION_SINCE).flatMap(Timestamps::parse)));
+                        Labels.annotation(secret, Labels.ROTATION_SINCE).flatMap(Timestamps::parse),
+ certificate(secret, MARKER, checks)));
     }
 
     public static Secret write(ElasticCluster cluster, Authorities authorities) {
@@ -51,9 +58,10 @@ public final class AuthoritiesSecret {
         authorities.next().ifPresent(next -> put(texts, NEXT, next));
         authorities.previous().ifPresent(previous -> {
             texts.put(PREVIOUS + "transport.crt", previous.transport());
-            texts.put(PREVIOUS + "http.crt", previous.http());
+            previous.http().ifPresent(pem -> texts.put(PREVIOUS + "http.crt", pem));
             previous.client().ifPresent(pem -> texts.put(PREVIOUS + "client.crt", pem));
         });
+        authorities.marker().ifPresent(pem -> texts.put(MARKER, pem));
         Map<String, String> annotations = new HashMap<>();
         authorities.trigger().ifPresent(trigger -> annotations.put(Labels.ROTATION_TRIGGER, trigger));
         authorities.since().ifPresent(since -> annotations.put(Labels.ROTATION_SINCE, since.toString()));
@@ -66,29 +74,49 @@ public final class AuthoritiesSecret {
     }
 
     private static void put(Map<String, String> texts, String prefix, AuthorityPair pair) {
-        texts.put(prefix + "transport.crt", pair.transport().certificatePem());
-        texts.put(prefix + "transport.key", pair.transport().privateKeyPem());
-        texts.put(prefix + "http.crt", pair.http().certificatePem());
-        texts.put(prefix + "http.key", pair.http().privateKeyPem());
-        pair.transport().chainPem().ifPresent(chain -> texts.put(prefix + CHAIN, chain));
-        pair.client().ifPresent(client -> {
-            texts.put(prefix + "client.crt", client.certificatePem());
-            texts.put(prefix + "client.key", client.privateKeyPem());
-        });
+        put(texts, prefix + "transport", pair.transport());
+        pair.http().ifPresent(http -> put(texts, prefix + "http", new Signer.WithKey(http)));
+        pair.http().flatMap(CertificateAuthority::chainPem).ifPresent(chain -> texts.put(prefix + CHAIN, chain));
+        pair.client().ifPresent(client -> put(texts, prefix + "client", client));
+    }
+
+    private static void put(Map<String, String> texts, String kind, Signer signer) {
+        texts.put(kind + ".crt", signer.certificatePem());
+        switch (signer) {
+            case Signer.WithKey(var authority) -> texts.put(kind + ".key", authority.privateKeyPem());
+            case Signer.WithoutKey keyless -> {
+                texts.put(kind + LEAF + ".crt", keyless.leaf().certificatePem());
+                texts.put(kind + LEAF + ".key", keyless.leaf().privateKeyPem());
+            }
+        }
     }
 
     private static Optional<AuthorityPair> pair(Secret secret, String prefix, CertificateChecks checks) {
         Optional<String> chain = certificate(secret, prefix + CHAIN, checks);
-        Optional<CertificateAuthority> client = authority(secret, prefix + "client", checks);
-        if ((has(secret, prefix + CHAIN) && chain.isEmpty()) || (has(secret, prefix + "client.") && client.isEmpty())) {
-            return Optional.empty();
-        }
         UnaryOperator<CertificateAuthority> chained =
                 authority -> new CertificateAuthority(authority.certificatePem(), authority.privateKeyPem(), chain);
-        return authority(secret, prefix + "transport", checks).map(chained).flatMap(transport -> authority(
-                        secret, prefix + "http", checks)
-                .map(chained)
-                .map(http -> new AuthorityPair(transport, http, client)));
+        Optional<Signer> transport = signer(secret, prefix + "transport", chained, checks);
+        Optional<CertificateAuthority> http = authority(secret, prefix + "http", checks).map(chained);
+        Optional<Signer> client = signer(secret, prefix + "client", UnaryOperator.identity(), checks);
+        boolean needsHttp = has(secret, prefix + "http.")
+                || transport.flatMap(Signer::withoutKey).isEmpty();
+        boolean damaged = (has(secret, prefix + CHAIN) && chain.isEmpty())
+                || (needsHttp && http.isEmpty())
+                || (has(secret, prefix + "client") && client.isEmpty());
+        return damaged ? Optional.empty() : transport.map(signer -> new AuthorityPair(signer, http, client));
+    }
+
+    private static Optional<Signer> signer(
+            Secret secret, String kind, UnaryOperator<CertificateAuthority> chained, CertificateChecks checks) {
+        if (!has(secret, kind + LEAF)) {
+            return authority(secret, kind, checks).map(chained).map(Signer.WithKey::new);
+        }
+        Optional<String> leaf = SecretData.text(Optional.of(secret), kind + LEAF + ".crt");
+        Optional<String> key = SecretData.text(Optional.of(secret), kind + LEAF + ".key");
+        return certificate(secret, kind + ".crt", checks)
+                .filter(unused ->
+                        checks.supplied(leaf, key, Optional.empty()).permanent().isEmpty())
+                .map(pem -> new Signer.WithoutKey(pem, new IssuedCertificate(leaf.orElseThrow(), key.orElseThrow())));
     }
 
     private static Optional<CertificateAuthority> authority(Secret secret, String kind, CertificateChecks checks) {
@@ -98,9 +126,11 @@ public final class AuthoritiesSecret {
     }
 
     private static Optional<Retired> retired(Secret secret, CertificateChecks checks) {
-        return certificate(secret, PREVIOUS + "transport.crt", checks).flatMap(transport -> certificate(
-                        secret, PREVIOUS + "http.crt", checks)
-                .map(http -> new Retired(transport, http, certificate(secret, PREVIOUS + "client.crt", checks))));
+        return certificate(secret, PREVIOUS + "transport.crt", checks)
+                .map(transport -> new Retired(
+                        transport,
+                        certificate(secret, PREVIOUS + "http.crt", checks),
+                        certificate(secret, PREVIOUS + "client.crt", checks)));
     }
 
     private static Optional<String> certificate(Secret secret, String key, CertificateChecks checks) {

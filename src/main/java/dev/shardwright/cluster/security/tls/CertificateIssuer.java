@@ -26,23 +26,38 @@ public record CertificateIssuer(
         Consumer<Problem> warnings) {
 
     public StoredCertificate transport(StoredCertificate stored, LeafRequest names) {
-        return ofNodes(stored, authorities.current().transport(), authorities.trustedTransport(), names);
+        String trusted = authorities.trustedTransport();
+        return switch (authorities.current().transport()) {
+            case Signer.WithKey(var authority) -> ofNodes(stored, authority, trusted, names);
+            case Signer.WithoutKey keyless -> copied(stored, keyless, trusted);
+        };
     }
 
     /** A user's authority also signs for the transport port. Whoever has the HTTP key must not join the cluster with it. */
     public StoredCertificate http(StoredCertificate stored, LeafRequest names) {
-        CertificateAuthority authority = authorities.current().http();
+        CertificateAuthority authority = authorities.current().http().orElseThrow();
         LeafRequest request = authority.isSupplied() ? names.onlyFor(LeafRequest.Usage.SERVER) : names;
-        return ofNodes(stored, authority, authorities.trustedHttp(), request);
+        return ofNodes(stored, authority, authorities.trustedHttp().orElseThrow(), request);
     }
 
     /** The client certificate, which is renewed if necessary; empty if there is no authority for clients. */
-    public Optional<StoredCertificate> client(StoredCertificate stored, LeafRequest names) {
-        return authorities
-                .current()
-                .client()
-                .map(authority -> issued(
-                        stored, false, authority, authorities.trustedClients().orElseThrow(), names));
+    public Optional<StoredCertificate> client(StoredCertificate stored) {
+        return authorities.current().client().map(signer -> {
+            String trusted = authorities.trustedClients().orElseThrow();
+            return switch (signer) {
+                case Signer.WithKey(var authority) ->
+                    issued(stored, false, authority, trusted, ClientCertificate.names(cluster));
+                case Signer.WithoutKey keyless -> copied(stored, keyless, trusted);
+            };
+        });
+    }
+
+    private static StoredCertificate copied(StoredCertificate stored, Signer.WithoutKey signer, String trusted) {
+        return new StoredCertificate(
+                stored.name(),
+                Optional.of(signer.leaf().certificatePem()),
+                Optional.of(signer.leaf().privateKeyPem()),
+                Optional.of(trusted));
     }
 
     private StoredCertificate ofNodes(

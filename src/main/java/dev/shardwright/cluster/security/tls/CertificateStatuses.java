@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.security.tls;
 
 import dev.shardwright.api.CertificateStatus;
-import dev.shardwright.base.certificates.CertificateAuthority;
+import dev.shardwright.base.certificates.CertificateInfo;
 import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.util.ShortList;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public record CertificateStatuses(Optional<RotationContext> rotation, Certificat
         List<CertificateStatus> statuses =
                 new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport), progress()));
         http.ifPresent(c -> statuses.addAll(
-                of("http", c.own(), ownHttp ? Optional.empty() : signers.map(AuthorityPair::http), progress(c))));
+                of("http", c.own(), ownHttp ? Optional.empty() : signers.flatMap(AuthorityPair::http).map(Signer.WithKey::new), progress(c))));
         client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client), progress())));
         return List.copyOf(statuses);
     }
@@ -62,19 +62,25 @@ public record CertificateStatuses(Optional<RotationContext> rotation, Certificat
     private List<CertificateStatus> of(
             String name,
             StoredCertificate certificate,
-            Optional<CertificateAuthority> signer,
+            Optional<Signer> signer,
             Optional<String> replaced) {
         List<CertificateStatus> statuses = new ArrayList<>();
-        end(certificate.certificate()).ifPresent(end -> statuses.add(new CertificateStatus(name, end, null)));
+        certificate.certificate().flatMap(checks::info).ifPresent(info -> statuses.add(status(name, info, null)));
         String progress = signer.flatMap(s -> replaced).orElse(null);
-        signer.map(authority -> checks.chain(authority).ends().toString())
-                .or(() -> end(certificate.trust()))
-                .ifPresent(end -> statuses.add(new CertificateStatus(name + "-ca", end, progress)));
+        signer.flatMap(this::firstToEnd)
+                .or(() -> certificate.trust().flatMap(checks::info))
+                .ifPresent(info -> statuses.add(status(name + "-ca", info, progress)));
         return statuses;
     }
 
-    private Optional<String> end(Optional<String> pem) {
-        return pem.flatMap(checks::info).map(info -> info.notAfter().toString());
+    private Optional<CertificateInfo> firstToEnd(Signer signer) {
+        return signer instanceof Signer.WithKey(var authority)
+                ? checks.chain(authority).firstToEnd()
+                : checks.info(signer.certificatePem());
+    }
+
+    private static CertificateStatus status(String name, CertificateInfo info, String progress) {
+        return new CertificateStatus(name, info.notBefore().toString(), info.notAfter().toString(), progress);
     }
 
     private static String nodes(Optional<List<String>> lacking) {

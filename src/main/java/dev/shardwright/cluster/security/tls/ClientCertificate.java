@@ -31,9 +31,8 @@ public record ClientCertificate(ElasticCluster cluster, StoredCertificate stored
         return new ClientCertificate(cluster, stored, added);
     }
 
-    public LeafRequest names() {
-        String name = cluster.getMetadata().getName() + "-client";
-        return new LeafRequest(name, List.of(), List.of(), LeafRequest.Usage.CLIENT);
+    static LeafRequest names(String cluster) {
+        return new LeafRequest(cluster + "-client", List.of(), List.of(), LeafRequest.Usage.CLIENT);
     }
 
     /** @param servers the authorities of the HTTP certificate, so that clients need only this Secret */

@@ -132,27 +132,31 @@ public record HttpCertificateCopy(
             return Optional.empty();
         }
         String chain = copy.get().certificate().orElseThrow();
+        return nearEnd(chain, trusted(copy.get(), checks), checks, now)
+                .map(end -> new Problem(
+                        ConditionReason.HttpCertificateEnds,
+                        FIELD + "Secret " + source + ": " + end
+                                + ", and the operator does not renew it. Renew it there. Or let clients"
+                                + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
+    }
+
+    /** What expires when, as a part of a message; empty if the certificate and its issuers have time. */
+    static Optional<String> nearEnd(String chain, String trusted, CertificateChecks checks, Instant now) {
         CertificateInfo leaf = checks.info(chain).orElseThrow();
-        Instant end = checks.server(chain, trusted(copy.get(), checks)).ends();
+        Instant end = checks.server(chain, trusted).ends();
         Duration lastPart = Duration.between(leaf.notBefore(), leaf.notAfter()).dividedBy(LAST_PART);
         if (now.plus(lastPart.compareTo(NOTICE) < 0 ? lastPart : NOTICE).isBefore(end)) {
             return Optional.empty();
         }
         return Optional.of(
-                new Problem(
-                        ConditionReason.HttpCertificateEnds,
-                        FIELD + "Secret " + source + ": "
-                                + (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate")
-                                + " expires at " + end
-                                + ", and the operator does not renew it. Renew it there. Or let clients"
-                                + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
+                (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate") + " expires at " + end);
     }
 
     public Optional<String> message() {
         return warning.or(() -> problem).map(Problem::message);
     }
 
-    private static String encoding(StoredCertificate offered) {
+    static String encoding(StoredCertificate offered) {
         return Stream.of(offered.certificate(), offered.key(), offered.trust())
                         .flatMap(Optional::stream)
                         .anyMatch(SecretText::isEncodedTwice)

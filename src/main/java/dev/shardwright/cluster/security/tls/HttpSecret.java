@@ -73,6 +73,11 @@ public record HttpSecret(StoredCertificate own, Optional<String> added, Optional
                 .isPresent();
     }
 
+    /** Whether nodes have a certificate that they can keep for now. */
+    public boolean isValid(CertificateChecks checks, Instant now) {
+        return own.isUsable() && isValid(own.certificate(), checks, now);
+    }
+
     /** The whole content of ca.crt. */
     public Optional<String> trust() {
         return own.trust().map(first -> first + endOfTrust());

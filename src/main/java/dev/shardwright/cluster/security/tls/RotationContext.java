@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param leaves the stored Secrets with the certificates that these authorities sign
  * @param client the stored client certificate; empty if there is no authority for clients
  * @param asksClients whether the spec lets nodes ask clients for a certificate
- * @param supplied the user's authority that is to sign; empty if the operator's own ones are to sign
+ * @param wanted who is to sign
  * @param trigger spec.certificates.rotationTrigger
  * @param loaded the serial numbers of the certificates that each running node has loaded; empty if unknown
  * @param checks finds out which authority signed a certificate
@@ -27,7 +27,7 @@ public record RotationContext(
         List<Leaf> leaves,
         Optional<Leaf> client,
         boolean asksClients,
-        Optional<CertificateAuthority> supplied,
+        WantedSigners wanted,
         Optional<String> trigger,
         Optional<Map<String, Set<String>>> loaded,
         CertificateChecks checks,
@@ -42,11 +42,21 @@ public record RotationContext(
      * @param trust ca.crt
      */
     public record Leaf(
-            CertificateAuthority signer, String wantedTrust, Optional<String> certificate, Optional<String> trust) {}
+            Signer signer, String wantedTrust, Optional<String> certificate, Optional<String> trust) {}
 
     boolean isWanted() {
+        return changesLayout() || replacesAll();
+    }
+
+    /** Whether the user's own certificates have come or gone, or that for transport has another issuer. */
+    boolean changesLayout() {
+        return !authorities.current().layout().equals(wanted.layout());
+    }
+
+    /** A trigger waits for a change of the layout: the user can withdraw that, and the trigger would be lost with it. */
+    boolean replacesAll() {
         boolean triggered = trigger.isPresent() && !trigger.equals(authorities.trigger());
-        return triggered
+        return (triggered && !changesLayout())
                 || hasOtherIssuer(authorities.current())
                 || authorities.current().expiresSoon(checks, now);
     }
@@ -57,16 +67,18 @@ public record RotationContext(
                 && authorities.current().supplied().filter(this::hasExpired).isPresent();
     }
 
-    /** Whether the next authority is one of the user that was changed, removed or has expired in the meantime. */
+    /** Whether the next pair follows an authority or certificate of the user that was changed, removed or has expired since. */
     boolean isNextWithdrawn() {
-        return authorities
-                .next()
-                .filter(next -> next.supplied().isPresent() && hasOtherIssuer(next))
-                .isPresent();
+        AuthorityPair next = authorities.next().orElseThrow();
+        return (next.supplied().isPresent() && hasOtherIssuer(next))
+                || (!next.layout().equals(authorities.current().layout())
+                        && !next.layout().equals(wanted.layout()));
     }
 
     private boolean hasOtherIssuer(AuthorityPair pair) {
-        return !pair.transport().chainPem().equals(supplied.flatMap(CertificateAuthority::chainPem));
+        return pair.http()
+                .filter(http -> !http.chainPem().equals(wanted.supplied().flatMap(CertificateAuthority::chainPem)))
+                .isPresent();
     }
 
     private boolean hasExpired(CertificateAuthority authority) {
@@ -102,7 +114,7 @@ public record RotationContext(
 
     private boolean isWritten(Leaf leaf) {
         return leaf.certificate()
-                        .filter(pem -> checks.hasIssued(leaf.signer(), pem))
+                        .filter(pem -> leaf.signer().hasSigned(pem, checks))
                         .isPresent()
                 && leaf.trust().filter(leaf.wantedTrust()::equals).isPresent();
     }
@@ -113,6 +125,7 @@ public record RotationContext(
      */
     private Set<String> awaited() {
         Set<String> serials = new HashSet<>();
+        authorities.marker().ifPresent(marker -> serials.add(serial(marker)));
         authorities.next().ifPresent(next -> {
             serials.add(serial(next.transport().certificatePem()));
             if (asksClients) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public enum RotationStep {
     /** No node accepts the current certificates, and none can be asked: the new authority signs at once. */
     ReplaceExpired(Set.of(Phase.values()), RotationContext::isOverdue),
-    /** The trigger or the user's authority has changed, or an authority expires soon: a next pair is trusted as well. */
+    /** The trigger or a choice of the user has changed, or an authority expires soon: a next pair is trusted as well. */
     Begin(Phase.Stable, RotationContext::isWanted),
     /** There is nothing to do. */
     Rest(Phase.Stable, s -> true),
@@ -52,17 +52,28 @@ public enum RotationStep {
     public Authorities take(RotationContext context, String cluster) {
         Authorities before = context.authorities();
         return switch (this) {
-            case ReplaceExpired ->
-                Authorities.first(
-                        successor(context, cluster).withClient(before.current().client()), before.trigger());
-            case Begin -> before.spreading(successor(context, cluster), context.trigger(), context.now());
+            case ReplaceExpired -> Authorities.first(inPlaceOfExpired(context, cluster), before.trigger());
+            case Begin ->
+                before.spreading(
+                        context.replacesAll()
+                                ? successor(context, cluster)
+                                : before.current().inLayout(cluster, context.wanted(), context.checks(), context.now()),
+                        context.trigger().filter(unused -> !context.changesLayout()),
+                        context.now());
             case SwitchLeaves -> before.switched(context.now());
             case DropNext, DropPrevious -> before.settled();
             case Rest, AwaitTrust, AwaitLeaves -> before;
         };
     }
 
+    /** What the expired authority has not signed is still in use, and stays. */
+    private static AuthorityPair inPlaceOfExpired(RotationContext context, String cluster) {
+        AuthorityPair expired = context.authorities().current();
+        AuthorityPair created = successor(context, cluster).withClient(expired.client());
+        return expired.transport().withoutKey().map(created::withTransport).orElse(created);
+    }
+
     private static AuthorityPair successor(RotationContext context, String cluster) {
-        return AuthorityPair.create(cluster, context.supplied(), context.checks(), context.now());
+        return AuthorityPair.create(cluster, context.wanted(), context.checks(), context.now());
     }
 }
