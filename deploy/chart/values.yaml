@@ -76,8 +76,13 @@ priorityClassName: ""
 podDisruptionBudget:
   enabled: false
 
-# The first two need the Prometheus operator. The labels must be those that your Prometheus selects.
 metrics:
+  # With a Secret that has tls.crt, tls.key and ca.crt, the metrics need TLS and a token of Kubernetes: docs/monitoring.md
+  tls:
+    secretName: ""
+    # The name in the certificate, which the PodMonitor verifies.
+    serverName: shardwright-operator
+  # These two need the Prometheus operator. The labels must be those that your Prometheus selects.
   podMonitor:
     enabled: false
     labels: {}

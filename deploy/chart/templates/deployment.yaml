@@ -21,6 +21,14 @@
 {{- $_ := set $container "imagePullPolicy" $values.image.pullPolicy }}
 {{- $_ := set $container "resources" (mergeOverwrite $container.resources $values.resources) }}
 {{- $_ := set $container "securityContext" (mergeOverwrite $container.securityContext $values.securityContext) }}
+{{- with $secret := ($values.metrics.tls).secretName }}
+{{- range $.Files.Get "deploy/secure-metrics/component/deployment-patch.yaml" | fromYamlArray }}
+{{- with .value.secret }}{{ $_ := set . "secretName" $secret }}{{ end }}
+{{- $owner := ternary $container $pod (contains "/containers/" .path) }}
+{{- $list := base (dir .path) }}
+{{- $_ := set $owner $list (append (index $owner $list) .value) }}
+{{- end }}
+{{- end }}
 {{- $replaced := list }}
 {{- range $values.extraEnv }}{{ $replaced = append $replaced .name }}{{ end }}
 {{- $env := list }}

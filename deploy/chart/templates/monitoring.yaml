@@ -1,3 +1,4 @@
+{{- $tls := default dict .Values.metrics.tls }}
 {{- range $kind, $options := dict "PodMonitor" .Values.metrics.podMonitor "PrometheusRule" .Values.metrics.prometheusRule }}
 {{- if $options.enabled }}
 {{- $found := false }}
@@ -5,6 +6,15 @@
 {{- range (include "shardwright.read" (dict "chart" $ "file" (trimPrefix "deploy/" $file)) | fromYaml).objects }}
 {{- if eq .kind $kind }}
 {{- $found = true }}
+{{- if $tls.secretName }}
+{{- range .spec.podMetricsEndpoints }}
+{{- $authority := dict "secret" (dict "name" $tls.secretName "key" "ca.crt") }}
+{{- $_ := set . "port" "https" }}
+{{- $_ := set . "scheme" "https" }}
+{{- $_ := set . "authorization" (dict "credentials" (dict "name" "shardwright-metrics-reader" "key" "token")) }}
+{{- $_ := set . "tlsConfig" (dict "serverName" (default "shardwright-operator" $tls.serverName) "ca" $authority) }}
+{{- end }}
+{{- end }}
 {{- $_ := set .metadata "labels" (mergeOverwrite (default dict .metadata.labels) $options.labels) }}
 {{- include "shardwright.write" (dict "chart" $ "object" .) }}
 {{- end }}
@@ -12,6 +22,20 @@
 {{- end }}
 {{- if not $found }}
 {{- fail (printf "this version of the chart has no %s" $kind) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if and $tls.secretName .Values.metrics.podMonitor.enabled }}
+{{- range (include "shardwright.read" (dict "chart" $ "file" "secure-metrics/monitoring/reader.yaml") | fromYaml).objects }}
+{{- $isRole := hasPrefix "Cluster" .kind }}
+{{- if and $isRole (or $.Values.watchNamespaces (not $.Values.watchAllNamespaces)) }}
+{{- $name := printf "%s-%s" .metadata.name $.Release.Namespace }}
+{{- $_ := set .metadata "name" $name }}
+{{- if .roleRef }}{{ $_ := set .roleRef "name" $name }}{{ end }}
+{{- end }}
+{{- range .subjects }}{{ $_ := set . "namespace" $.Release.Namespace }}{{ end }}
+{{- if or $.Values.rbac.create (not $isRole) }}
+{{- include "shardwright.write" (dict "chart" $ "object" .) }}
 {{- end }}
 {{- end }}
 {{- end }}

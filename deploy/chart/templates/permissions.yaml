@@ -24,6 +24,9 @@
 {{- if .Values.permissions.adoptOrphans }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "adopt-orphans/cluster-role.yaml") }}
 {{- end }}
+{{- if (.Values.metrics.tls).secretName }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "secure-metrics/component/cluster-role.yaml" "nodes" true) }}
+{{- end }}
 {{- if .Values.permissions.secureSettingsReload }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "secure-settings-reload/component/cluster-role.yaml") }}
 {{- end }}

@@ -36,19 +36,36 @@ public record Permissions(Operator operator, TestNamespace namespace) {
 
     /** Grants a permission for objects without a namespace. The test must be isolated, or have its own operator. */
     public void grantEverywhere(String folder) {
-        LocalKubernetes.requireBecauseIt("gives the operator a ClusterRole");
-        ClusterRole role = read(folder);
+        grantEverywhere(read(folder), account());
+    }
+
+    /** Grants the ClusterRole in a file of deploy/ to another service account, which is in the namespace. */
+    public void grantTo(String serviceAccount, String file) {
+        ClusterRole role = namespace.read(Path.of("deploy", file)).stream()
+                .filter(ClusterRole.class::isInstance)
+                .map(ClusterRole.class::cast)
+                .findFirst()
+                .orElseThrow();
+        grantEverywhere(role, account(namespace.name(), serviceAccount));
+    }
+
+    private void grantEverywhere(ClusterRole role, Subject subject) {
+        LocalKubernetes.requireBecauseIt("creates a ClusterRole");
         role.setMetadata(
                 ownedByNamespace(namespace.name() + "-" + role.getMetadata().getName()));
         apply(role);
-        bindEverywhere(role.getMetadata().getName());
+        bindEverywhere(role.getMetadata().getName(), subject);
     }
 
     void bindEverywhere(String clusterRole) {
+        bindEverywhere(clusterRole, account());
+    }
+
+    private void bindEverywhere(String clusterRole, Subject subject) {
         apply(new ClusterRoleBindingBuilder()
                 .withMetadata(ownedByNamespace(namespace.name() + "-" + clusterRole))
                 .withNewRoleRef(RBAC, "ClusterRole", clusterRole)
-                .withSubjects(account())
+                .withSubjects(subject)
                 .build());
     }
 
@@ -58,10 +75,14 @@ public record Permissions(Operator operator, TestNamespace namespace) {
     }
 
     private Subject account() {
+        return account(operator.namespace(), Operator.NAME);
+    }
+
+    private static Subject account(String home, String name) {
         return new SubjectBuilder()
                 .withKind("ServiceAccount")
-                .withNamespace(operator.namespace())
-                .withName(Operator.NAME)
+                .withNamespace(home)
+                .withName(name)
                 .build();
     }
 

@@ -1,8 +1,8 @@
 package dev.shardwright.base.certificates;
 
-import java.util.Comparator;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.shardwright.base.certificates;
 
-import java.time.Instant;
-import java.time.Duration;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,8 +45,9 @@ public record PeerCertificate(Optional<String> issuerPem, Optional<String> defec
     static PeerCertificate of(String chainPem, String authorityPem, List<X509Certificate> publicRoots) {
         List<X509Certificate> path = ServerChain.of(chainPem, authorityPem).path();
         X509Certificate own = path.getFirst();
-        Optional<X509Certificate> issuer =
-                ServerChain.isRoot(own) ? Optional.of(own) : path.stream().skip(1).findFirst();
+        Optional<X509Certificate> issuer = ServerChain.isRoot(own)
+                ? Optional.of(own)
+                : path.stream().skip(1).findFirst();
         Optional<String> defect = issuer.isEmpty()
                 ? Optional.of("the issuer " + ChainDefects.shown(own.getIssuerX500Principal())
                         + " is neither in tls.crt nor in ca.crt: add its certificate to ca.crt")

@@ -1,6 +1,5 @@
 package dev.shardwright.cli.validation;
 
-import dev.shardwright.cluster.security.tls.TransportCertificate;
 import dev.shardwright.api.Auth;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -20,6 +19,7 @@ import dev.shardwright.cluster.security.realm.SpecUsers;
 import dev.shardwright.cluster.security.tls.CertificateNames;
 import dev.shardwright.cluster.security.tls.HttpCertificateCopy;
 import dev.shardwright.cluster.security.tls.StoredCertificate;
+import dev.shardwright.cluster.security.tls.TransportCertificate;
 import dev.shardwright.cluster.security.tls.UserAuthority;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;

@@ -1,8 +1,5 @@
 package dev.shardwright.cluster.security;
 
-import dev.shardwright.cluster.security.tls.TransportCertificate;
-import dev.shardwright.cluster.security.tls.WantedSigners;
-import dev.shardwright.cluster.security.tls.Signer;
 import dev.shardwright.api.CertificateStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
@@ -28,8 +25,11 @@ import dev.shardwright.cluster.security.tls.HttpSecret;
 import dev.shardwright.cluster.security.tls.RotationContext;
 import dev.shardwright.cluster.security.tls.RotationContext.Leaf;
 import dev.shardwright.cluster.security.tls.RotationStep;
+import dev.shardwright.cluster.security.tls.Signer;
 import dev.shardwright.cluster.security.tls.StoredCertificate;
+import dev.shardwright.cluster.security.tls.TransportCertificate;
 import dev.shardwright.cluster.security.tls.UserAuthority;
+import dev.shardwright.cluster.security.tls.WantedSigners;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
@@ -138,8 +138,8 @@ final class CertificateManager {
         ownTransport.warning().ifPresent(warnings::add);
         Optional<StoredCertificate> ownHttp = supplied();
         WantedSigners wanted = wanted(supplied, ownHttp, stored.map(Authorities::current));
-        Authorities before = stored.orElseGet(
-                () -> Authorities.first(AuthorityPair.create(name, wanted, checks, now), trigger()));
+        Authorities before =
+                stored.orElseGet(() -> Authorities.first(AuthorityPair.create(name, wanted, checks, now), trigger()));
         RotationContext context = context(completed(before, wanted), wanted, loaded);
         RotationStep step = RotationStep.of(context);
         Authorities authorities = completed(step.take(context, name), wanted);
@@ -304,11 +304,7 @@ final class CertificateManager {
                 List.copyOf(trusted),
                 pinned,
                 new CertificateStatuses(rotation, checks)
-                        .of(
-                                newTransport,
-                                newHttpSecret,
-                                isOwnHttp,
-                                tls.asksClients() ? newClient : Optional.empty()),
+                        .of(newTransport, newHttpSecret, isOwnHttp, tls.asksClients() ? newClient : Optional.empty()),
                 earlier.isPresent()
                         || authorities
                                 .filter(a -> a.phase() != Authorities.Phase.Stable)
@@ -333,9 +329,7 @@ final class CertificateManager {
     }
 
     private RotationContext context(
-            Authorities authorities,
-            WantedSigners wanted,
-            Optional<Map<String, Set<String>>> loaded) {
+            Authorities authorities, WantedSigners wanted, Optional<Map<String, Set<String>>> loaded) {
         AuthorityPair signers = authorities.current();
         List<Leaf> leaves = new ArrayList<>();
         leaves.add(leaf(signers.transport(), authorities.trustedTransport(), transport));

@@ -1,14 +1,14 @@
 package dev.shardwright.cluster.security;
 
-import dev.shardwright.base.kubernetes.pods.TlsSpecCheck;
-import dev.shardwright.cluster.plan.spec.TlsPolicyRule;
-import dev.shardwright.base.kubernetes.pods.TlsPolicy;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.kubernetes.pods.TlsPolicy;
+import dev.shardwright.base.kubernetes.pods.TlsSpecCheck;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.plan.spec.TlsPolicyRule;
 import dev.shardwright.cluster.security.keystore.RepositoryKeys.RepositoryNeeds;
 import dev.shardwright.cluster.security.keystore.RunningKeystore;
 import dev.shardwright.cluster.security.keystore.SecureSettings;
@@ -74,8 +74,9 @@ public final class CredentialsManager {
         Function<String, Optional<Secret>> existing =
                 secret -> stored.apply(secret).filter(s -> Ownership.isOurs(cluster, s));
         boolean allowsRsa = TlsSpecCheck.allowsRsa(cluster.getSpec(), policies);
-        CertificateManager.Result certificates =
-                new CertificateManager(cluster, existing, userSecrets, userConfigMaps, allowsRsa, checks, now).reconcile(loaded);
+        CertificateManager.Result certificates = new CertificateManager(
+                        cluster, existing, userSecrets, userConfigMaps, allowsRsa, checks, now)
+                .reconcile(loaded);
         Optional<Secret> ofNodes = existing.apply(Names.secureSettings(name));
         SecureSettings mounted = SecureSettings.of(cluster, ofNodes);
         Optional<Secret> onTrial = existing.apply(Names.nextSecureSettings(name))

@@ -1,6 +1,5 @@
 package dev.shardwright.kibana.plan;
 
-import java.util.stream.Stream;
 import dev.shardwright.api.HttpTls;
 import dev.shardwright.api.kibana.Kibana;
 import dev.shardwright.api.kibana.KibanaReason;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The certificate of Kibana's HTTP port: issued by an authority of its own, or copied from the Secret of a user.

@@ -188,7 +188,8 @@ class UnverifiableCertificateTest {
                         store.cluster,
                         name -> Optional.empty(),
                         name -> Optional.ofNullable(store.users.get(name)),
-                        name -> Optional.empty(), true,
+                        name -> Optional.empty(),
+                        true,
                         new CertificateChecks(ROOT.certificate()),
                         NOW)
                 .reconcile(Optional.empty());

@@ -1,6 +1,5 @@
 package dev.shardwright.kibana.plan;
 
-import java.util.HashMap;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

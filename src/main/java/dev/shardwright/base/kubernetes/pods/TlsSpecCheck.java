@@ -32,7 +32,8 @@ public final class TlsSpecCheck {
     /** Whether all nodes of the spec, and those with these other policies, can connect if their certificate has an RSA key. */
     public static boolean allowsRsa(ElasticClusterSpec spec, List<TlsPolicy> others) {
         List<TlsPolicy> all = Stream.concat(
-                        spec.nodePools().stream().map(pool -> TlsPolicy.of(Port.TRANSPORT, spec, pool)), others.stream())
+                        spec.nodePools().stream().map(pool -> TlsPolicy.of(Port.TRANSPORT, spec, pool)),
+                        others.stream())
                 .distinct()
                 .toList();
         return all.stream().allMatch(one -> all.stream().allMatch(other -> one.connectsTo(other, KeyType.RSA)));
@@ -41,9 +42,10 @@ public final class TlsSpecCheck {
     private static Optional<String> ofOwnCertificate(ElasticClusterSpec spec) {
         return spec.transport().tls().secretName() == null || allowsRsa(spec, List.of())
                 ? Optional.empty()
-                : Optional.of("spec.transport.tls.secretName: your certificate can get an RSA key without a restart, and"
-                        + " the nodes share no cipher for that. Add TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384 to "
-                        + Port.TRANSPORT.ciphersSetting());
+                : Optional.of(
+                        "spec.transport.tls.secretName: your certificate can get an RSA key without a restart, and"
+                                + " the nodes share no cipher for that. Add TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384 to "
+                                + Port.TRANSPORT.ciphersSetting());
     }
 
     private static Optional<String> betweenPools(ElasticClusterSpec spec) {

@@ -62,7 +62,7 @@ public final class ReferenceFields {
                             .to("Secret", OPERATOR, "auth.users.secretName", "auth.userFiles.secretName")
                             .to("Secret", OPERATOR, "auth.roles.secretName", "auth.elasticUser.secretName")
                             .to("Secret", OPERATOR, "http.tls.secretName", "http.tls.trustSecrets")
-.to("Secret", OPERATOR, "transport.tls.secretName")
+                            .to("Secret", OPERATOR, "transport.tls.secretName")
                             .to("Secret", OPERATOR, "certificates.authoritySecretName", "license.secretName")
                             .to("Secret", RESTART, "secureSettings.secretName")
                             .with(AUTHORITIES, "http.tls.clientCAs.", "transport.trustedCAs.")

@@ -1,10 +1,10 @@
 package dev.shardwright.cli.convert.draft;
 
-import dev.shardwright.cli.convert.source.ValueList;
-import dev.shardwright.cli.convert.source.SourcePod;
-import dev.shardwright.cli.convert.source.Settings;
-import dev.shardwright.cli.convert.source.Field;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.cli.convert.source.Field;
+import dev.shardwright.cli.convert.source.Settings;
+import dev.shardwright.cli.convert.source.SourcePod;
+import dev.shardwright.cli.convert.source.ValueList;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.shardwright.cli.convert.eck;
 
-import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.convert.draft.ClientCertificates;
 import dev.shardwright.cli.convert.draft.ClusterDraft;
 import dev.shardwright.cli.convert.draft.PoolDraft;
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.Settings;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.shardwright.cli.convert.helm;
 
-import java.util.List;
-import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.cli.convert.draft.ClusterDraft;
 import dev.shardwright.cli.convert.draft.PoolDraft;
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.FieldAdvice;
 import dev.shardwright.cli.convert.source.SourcePod;
+import java.util.List;
 import java.util.Optional;
 
 /** Security in a chart: whether it is on, the password of the user elastic, and certificates. */

@@ -1,6 +1,5 @@
 package dev.shardwright.cli.convert.helm;
 
-import dev.shardwright.cli.convert.draft.TransportSecret;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.base.kubernetes.Names;
@@ -8,6 +7,7 @@ import dev.shardwright.cli.convert.draft.ClientCertificates;
 import dev.shardwright.cli.convert.draft.ClusterDraft;
 import dev.shardwright.cli.convert.draft.NodeSettings;
 import dev.shardwright.cli.convert.draft.PoolDraft;
+import dev.shardwright.cli.convert.draft.TransportSecret;
 import dev.shardwright.cli.convert.eck.EckFields;
 import dev.shardwright.cli.convert.source.Field;
 import dev.shardwright.cli.convert.source.Settings;
@@ -97,7 +97,8 @@ public record ElasticChart() implements Chart {
         }
         List<String> files = TransportSecret.files(settings);
         certificate(settings, TransportSecret.SSL)
-                .ifPresent(given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), files, given.field()));
+                .ifPresent(
+                        given -> ChartSecurity.transportCertificate(cluster, pool, given.text(), files, given.field()));
         settings.skipIf(SECURITY + "transport.ssl.enabled", "false");
         ChartSecurity.skipGenerated(cluster, pool);
     }

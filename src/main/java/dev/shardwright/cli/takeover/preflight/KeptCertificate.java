@@ -1,12 +1,12 @@
 package dev.shardwright.cli.takeover.preflight;
 
-import dev.shardwright.base.certificates.PeerCertificate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.certificates.CertificateInfo;
 import dev.shardwright.base.certificates.LeafRequest;
+import dev.shardwright.base.certificates.PeerCertificate;
 import dev.shardwright.base.certificates.SuppliedCertificate;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.util.Json;
@@ -88,8 +88,8 @@ final class KeptCertificate {
                         facts.now());
         refusal.ifPresent(why -> {
             spec.withObject("/transport").remove("tls");
-            findings.change("The new nodes get a transport certificate from the operator, and not that in Secret " + name
-                    + ": " + why + ". You can set spec.transport.tls.secretName after the takeover.");
+            findings.change("The new nodes get a transport certificate from the operator, and not that in Secret "
+                    + name + ": " + why + ". You can set spec.transport.tls.secretName after the takeover.");
         });
     }
 

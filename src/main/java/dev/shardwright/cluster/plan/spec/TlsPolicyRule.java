@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.plan.spec;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.api.ConditionReason;
@@ -17,6 +16,7 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.pod.PodFiles;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,10 @@ public final class TlsPolicyRule {
 
     /** The transport policies that these pods have. */
     public static List<TlsPolicy> ofTransport(List<Pod> pods) {
-        return pods.stream().map(pod -> ofTransport(pod.getMetadata())).distinct().toList();
+        return pods.stream()
+                .map(pod -> ofTransport(pod.getMetadata()))
+                .distinct()
+                .toList();
     }
 
     /** The transport policy of a pod or a pod template. Releases without the file in an annotation allowed only the default. */

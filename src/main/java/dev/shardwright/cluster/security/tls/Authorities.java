@@ -1,13 +1,13 @@
 package dev.shardwright.cluster.security.tls;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Function;
 import static java.util.stream.Collectors.joining;
 
 import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.certificates.CertificateChecks;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -71,7 +71,12 @@ public record Authorities(
                 current.http().map(CertificateAuthority::withIssuers),
                 current.client().map(Signer::certificatePem));
         return new Authorities(
-                successor, Optional.empty(), Optional.of(retired), trigger, Optional.of(now), newMarker(successor, now));
+                successor,
+                Optional.empty(),
+                Optional.of(retired),
+                trigger,
+                Optional.of(now),
+                newMarker(successor, now));
     }
 
     private Optional<String> newMarker(AuthorityPair successor, Instant now) {
@@ -83,7 +88,8 @@ public record Authorities(
     }
 
     Authorities settled() {
-        return new Authorities(current, Optional.empty(), Optional.empty(), trigger, Optional.empty(), Optional.empty());
+        return new Authorities(
+                current, Optional.empty(), Optional.empty(), trigger, Optional.empty(), Optional.empty());
     }
 
     /** A copy with an authority for client certificates in each pair that lacks one. */

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.security.tls;
 
-import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.certificates.CertificateAuthority;
+import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
 import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
@@ -49,7 +49,7 @@ public final class AuthoritiesSecret {
                         previous,
                         Labels.annotation(secret, Labels.ROTATION_TRIGGER),
                         Labels.annotation(secret, Labels.ROTATION_SINCE).flatMap(Timestamps::parse),
- certificate(secret, MARKER, checks)));
+                        certificate(secret, MARKER, checks)));
     }
 
     public static Secret write(ElasticCluster cluster, Authorities authorities) {
@@ -96,7 +96,8 @@ public final class AuthoritiesSecret {
         UnaryOperator<CertificateAuthority> chained =
                 authority -> new CertificateAuthority(authority.certificatePem(), authority.privateKeyPem(), chain);
         Optional<Signer> transport = signer(secret, prefix + "transport", chained, checks);
-        Optional<CertificateAuthority> http = authority(secret, prefix + "http", checks).map(chained);
+        Optional<CertificateAuthority> http =
+                authority(secret, prefix + "http", checks).map(chained);
         Optional<Signer> client = signer(secret, prefix + "client", UnaryOperator.identity(), checks);
         boolean needsHttp = has(secret, prefix + "http.")
                 || transport.flatMap(Signer::withoutKey).isEmpty();

@@ -1,8 +1,8 @@
 package dev.shardwright.cluster.security.tls;
 
 import dev.shardwright.api.CertificateStatus;
-import dev.shardwright.base.certificates.CertificateInfo;
 import dev.shardwright.base.certificates.CertificateChecks;
+import dev.shardwright.base.certificates.CertificateInfo;
 import dev.shardwright.base.util.ShortList;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +26,13 @@ public record CertificateStatuses(Optional<RotationContext> rotation, Certificat
                 rotation.map(context -> context.authorities().current());
         List<CertificateStatus> statuses =
                 new ArrayList<>(of("transport", transport, signers.map(AuthorityPair::transport), progress()));
-        http.ifPresent(c -> statuses.addAll(
-                of("http", c.own(), ownHttp ? Optional.empty() : signers.flatMap(AuthorityPair::http).map(Signer.WithKey::new), progress(c))));
+        http.ifPresent(c -> statuses.addAll(of(
+                "http",
+                c.own(),
+                ownHttp
+                        ? Optional.empty()
+                        : signers.flatMap(AuthorityPair::http).map(Signer.WithKey::new),
+                progress(c))));
         client.ifPresent(c -> statuses.addAll(of("client", c, signers.flatMap(AuthorityPair::client), progress())));
         return List.copyOf(statuses);
     }
@@ -60,10 +65,7 @@ public record CertificateStatuses(Optional<RotationContext> rotation, Certificat
 
     /** An authority ends with the first of its issuers. */
     private List<CertificateStatus> of(
-            String name,
-            StoredCertificate certificate,
-            Optional<Signer> signer,
-            Optional<String> replaced) {
+            String name, StoredCertificate certificate, Optional<Signer> signer, Optional<String> replaced) {
         List<CertificateStatus> statuses = new ArrayList<>();
         certificate.certificate().flatMap(checks::info).ifPresent(info -> statuses.add(status(name, info, null)));
         String progress = signer.flatMap(s -> replaced).orElse(null);
@@ -80,7 +82,8 @@ public record CertificateStatuses(Optional<RotationContext> rotation, Certificat
     }
 
     private static CertificateStatus status(String name, CertificateInfo info, String progress) {
-        return new CertificateStatus(name, info.notBefore().toString(), info.notAfter().toString(), progress);
+        return new CertificateStatus(
+                name, info.notBefore().toString(), info.notAfter().toString(), progress);
     }
 
     private static String nodes(Optional<List<String>> lacking) {

@@ -133,11 +133,12 @@ public record HttpCertificateCopy(
         }
         String chain = copy.get().certificate().orElseThrow();
         return nearEnd(chain, trusted(copy.get(), checks), checks, now)
-                .map(end -> new Problem(
-                        ConditionReason.HttpCertificateEnds,
-                        FIELD + "Secret " + source + ": " + end
-                                + ", and the operator does not renew it. Renew it there. Or let clients"
-                                + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
+                .map(
+                        end -> new Problem(
+                                ConditionReason.HttpCertificateEnds,
+                                FIELD + "Secret " + source + ": " + end
+                                        + ", and the operator does not renew it. Renew it there. Or let clients"
+                                        + " trust the operator's authority with spec.http.tls.trustSecrets, and then remove secretName"));
     }
 
     /** What expires when, as a part of a message; empty if the certificate and its issuers have time. */
@@ -148,8 +149,8 @@ public record HttpCertificateCopy(
         if (now.plus(lastPart.compareTo(NOTICE) < 0 ? lastPart : NOTICE).isBefore(end)) {
             return Optional.empty();
         }
-        return Optional.of(
-                (end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate") + " expires at " + end);
+        return Optional.of((end.equals(leaf.notAfter()) ? "the certificate" : "an issuer of the certificate")
+                + " expires at " + end);
     }
 
     public Optional<String> message() {

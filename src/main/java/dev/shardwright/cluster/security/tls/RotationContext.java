@@ -41,8 +41,7 @@ public record RotationContext(
      * @param certificate tls.crt
      * @param trust ca.crt
      */
-    public record Leaf(
-            Signer signer, String wantedTrust, Optional<String> certificate, Optional<String> trust) {}
+    public record Leaf(Signer signer, String wantedTrust, Optional<String> certificate, Optional<String> trust) {}
 
     boolean isWanted() {
         return changesLayout() || replacesAll();

@@ -32,7 +32,8 @@ public record TransportCertificate(
         }
         String source = "Secret " + name + ": ";
         StoredCertificate files = StoredCertificate.of(name, secret);
-        Optional<String> refusal = PeerCertificate.refusal(files.certificate(), files.key(), files.trust(), checks, now);
+        Optional<String> refusal =
+                PeerCertificate.refusal(files.certificate(), files.key(), files.trust(), checks, now);
         if (refusal.isPresent()) {
             return refused(name, !files.isUsable(), source + refusal.get() + HttpCertificateCopy.encoding(files));
         }
@@ -42,14 +43,16 @@ public record TransportCertificate(
             return refused(
                     name,
                     false,
-                    source + "tls.key is an RSA key, and some nodes share no cipher for it: use an EC key, or allow TLSv1.3"
+                    source
+                            + "tls.key is an RSA key, and some nodes share no cipher for it: use an EC key, or allow TLSv1.3"
                             + " with its ciphers on the transport port and wait until all nodes have restarted");
         }
         String issuer = peer.issuerPem().orElseThrow();
         Optional<Problem> ends = HttpCertificateCopy.nearEnd(chain, issuer, checks, now)
                 .map(end -> new Problem(
                         ConditionReason.TransportCertificateEnds,
-                        FIELD + source + end + ", and nodes then cannot connect to each other. Renew it there, or remove"
+                        FIELD + source + end
+                                + ", and nodes then cannot connect to each other. Renew it there, or remove"
                                 + " the field"));
         IssuedCertificate leaf = new IssuedCertificate(chain, files.key().orElseThrow());
         return new TransportCertificate(Optional.of(new Signer.WithoutKey(issuer, leaf)), ends, Optional.empty());

@@ -42,7 +42,10 @@ class HttpCertificateCopyTest {
         assertThat(now.warnings()).isEmpty();
         assertThat(now.certificates())
                 .contains(new CertificateStatus(
-                        "http", NOW.minusSeconds(300).toString(), NOW.plus(Duration.ofDays(90)).toString(), null));
+                        "http",
+                        NOW.minusSeconds(300).toString(),
+                        NOW.plus(Duration.ofDays(90)).toString(),
+                        null));
         supply(TWO);
         store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(TWO.certificatePem());

@@ -305,7 +305,10 @@ class RotationTest {
                 .containsExactly("transport", "transport-ca", "http", "http-ca");
         assertThat(store.reconcile().certificates().getFirst())
                 .isEqualTo(new CertificateStatus(
-                        "transport", NOW.minusSeconds(300).toString(), NOW.plus(Duration.ofDays(365)).toString(), null));
+                        "transport",
+                        NOW.minusSeconds(300).toString(),
+                        NOW.plus(Duration.ofDays(365)).toString(),
+                        null));
     }
 
     /** What a node has loaded: its transport certificate, its trusted authorities, and all serial numbers. */

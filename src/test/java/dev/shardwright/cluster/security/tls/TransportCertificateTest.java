@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.security.tls;
 
-import dev.shardwright.base.kubernetes.pods.TlsSpecCheck;
 import static dev.shardwright.cluster.Fixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import dev.shardwright.base.certificates.CertificateBundle;
 import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.certificates.CompanyAuthority;
 import dev.shardwright.base.kubernetes.Labels;
+import dev.shardwright.base.kubernetes.pods.TlsSpecCheck;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.pod.PodFiles;
@@ -247,9 +247,8 @@ class TransportCertificateTest {
     void certificateThatWouldBreakTheClusterReachesNoNode(Map<String, String> files, String cause) {
         store.specify(TRANSPORT);
         store.user("nodes", files);
-        assertThat(store.reconcile().problems())
-                .singleElement()
-                .satisfies(problem -> assertThat(problem.message()).contains("spec.transport.tls.secretName", cause));
+        assertThat(store.reconcile().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
+                .contains("spec.transport.tls.secretName", cause));
         assertThat(store.own).doesNotContainKeys("es-ca", "es-transport-certs");
 
         store.user("nodes", FIRST);
@@ -404,7 +403,8 @@ class TransportCertificateTest {
     private static Map<String, String> leaf(
             CompanyAuthority issuer, Map<ASN1ObjectIdentifier, ASN1Encodable> extensions) {
         CompanyAuthority leaf = issuer.issuesServer(List.of("search"), END, extensions);
-        return with(leaf.secret(ROOT), "tls.crt", leaf.certificate() + (issuer.equals(ROOT) ? "" : issuer.certificate()));
+        return with(
+                leaf.secret(ROOT), "tls.crt", leaf.certificate() + (issuer.equals(ROOT) ? "" : issuer.certificate()));
     }
 
     private static CompanyAuthority server(CompanyAuthority issuer, String algorithm, Instant end) {
