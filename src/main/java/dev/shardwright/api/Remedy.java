@@ -23,10 +23,6 @@ public record Remedy(
         command = Copies.of(command);
     }
 
-    public Remedy(String description, List<String> command) {
-        this(description, command, null);
-    }
-
     /** How a message names this remedy. Without a description, which earlier releases did not store, it is only the command. */
     public String sentence() {
         return description == null ? text : description + ": " + text;

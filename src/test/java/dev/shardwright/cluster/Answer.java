@@ -76,11 +76,13 @@ public final class Answer {
     public Answer snapshotOn(String... names) {
         snapshots = List.of(new SnapshotActivity(
                 false,
+                "",
                 "nightly",
                 Optional.of(Fixtures.NOW.minusSeconds(600)),
                 names.length + 1,
                 1,
-                Optional.of(Stream.of(names).map(Answer::id).collect(Collectors.toSet()))));
+                Optional.of(Stream.of(names).map(Answer::id).collect(Collectors.toSet())),
+                Optional.empty()));
         return this;
     }
 
@@ -188,7 +190,8 @@ public final class Answer {
                             replicas,
                             before.filter(IndexInfo::autoExpands).isPresent(),
                             Optional.empty(),
-                            before.map(IndexInfo::allocation).orElse(Map.of())));
+                            before.map(IndexInfo::allocation).orElse(Map.of()),
+                            false));
         }
         return this;
     }
@@ -211,7 +214,8 @@ public final class Answer {
         IndexInfo index = indices.get(name);
         Map<String, String> all = new HashMap<>(index.allocation());
         all.put(key, value);
-        indices.put(name, new IndexInfo(name, index.replicas(), index.autoExpands(), index.createdVersion(), all));
+        indices.put(
+                name, new IndexInfo(name, index.replicas(), index.autoExpands(), index.createdVersion(), all, false));
         return this;
     }
 
@@ -223,7 +227,8 @@ public final class Answer {
 
     public Answer autoExpands(String name) {
         IndexInfo index = indices.get(name);
-        indices.put(name, new IndexInfo(name, index.replicas(), true, index.createdVersion(), index.allocation()));
+        indices.put(
+                name, new IndexInfo(name, index.replicas(), true, index.createdVersion(), index.allocation(), false));
         return this;
     }
 

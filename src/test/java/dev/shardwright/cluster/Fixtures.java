@@ -16,6 +16,7 @@ import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.base.elasticsearch.upgrade.Deprecations;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -71,7 +73,8 @@ public final class Fixtures {
                         1000,
                         0,
                         "all"),
-                new Deprecations.Reported(List.of()));
+                new Deprecations.Reported(List.of()),
+                Set.of());
     }
 
     /** A successful reading at the given time. */
@@ -247,7 +250,10 @@ public final class Fixtures {
                         .toList(),
                 new Votes(List.of(), List.of()),
                 new ClusterHealth(clusterName, status, false, nodes.size(), nodes.size(), 10, 0, 1, lacking, 0, 0),
-                Optional.empty());
+                Optional.empty(),
+                WriteBlocks.NONE,
+                Optional.empty(),
+                List.of());
     }
 
     private static List<String> roles(String node) {

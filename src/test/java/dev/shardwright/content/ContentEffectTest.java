@@ -32,7 +32,7 @@ class ContentEffectTest {
         world.settle();
         assertThat(world.state()).startsWith("Ready=True").endsWith("See status.warnings for indexTemplates/defaults");
         assertThat(world.status().warnings())
-                .containsExactly(new ContentFinding("indexTemplates/defaults", ServerWarnings.REASON, LEGACY));
+                .containsExactly(new ContentFinding("indexTemplates/defaults", ServerWarnings.REASON, LEGACY, null));
         world.assertIdle();
 
         world.cluster.isUnreachable = true;

@@ -29,6 +29,7 @@ import dev.shardwright.e2e.harness.versions.DevVersions;
 import dev.shardwright.e2e.harness.versions.TestImage;
 import dev.shardwright.migration.documents.order.CopyOrder.IndexCopy;
 import dev.shardwright.migration.documents.order.CopyOrder.Task;
+import dev.shardwright.migration.documents.order.Histories;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.lang.management.ManagementFactory;
@@ -256,7 +257,8 @@ public final class DocumentsSection implements Section {
 
     private OfPod migrate(OrderedPod pod, String index, int count) {
         target.create(index);
-        List<IndexCopy> pair = List.of(new IndexCopy(index, source.uuid(index), 1, true, index, target.uuid(index)));
+        List<IndexCopy> pair = List.of(new IndexCopy(
+                index, source.uuid(index), 1, true, index, target.uuid(index), true, null, Histories.UNKNOWN));
         double cpuBefore = sourceProcess.cpu();
         pod.order(Task.Compare, pair);
         double copied = shown("copied " + index, pod.secondsUntil(report -> report.copied() >= count));

@@ -68,7 +68,7 @@ final class OrderedPod implements AutoCloseable {
                         namespace.secret(Names.elasticUser(cluster.name()), "password"),
                         "ca.crt",
                         namespace.secret(Names.httpCertificates(cluster.name()), "ca.crt")));
-        PodSpec spec = job.of(image).getSpec().getTemplate().getSpec();
+        PodSpec spec = job.of(image, Map.of()).getSpec().getTemplate().getSpec();
         spec.getContainers().getFirst().getEnv().add(new EnvVar(JobContract.POD, "0", null));
         pod = namespace
                 .client()

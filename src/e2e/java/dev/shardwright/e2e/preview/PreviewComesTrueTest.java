@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.api.lifecycle.IndexLifecycle;
 import dev.shardwright.base.kubernetes.json.ClientJson;
 import dev.shardwright.cli.convert.text.Documents;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Loss;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.ResourceReport;
@@ -215,7 +216,7 @@ class PreviewComesTrueTest {
                 .withConfig(config)
                 .withKubernetesSerialization(ClientJson.serialization())
                 .build();
-        try (LiveCluster live = new LiveCluster(client, namespace.name())) {
+        try (LiveCluster live = new LiveCluster(KubernetesAccess.of(client, namespace.name()), namespace.name())) {
             ResourceReport report = live.compare(
                             Manifest.allIn(Documents.parse(yaml).list(), namespace.name()))
                     .getFirst();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.base.kubernetes.json.ClientJson;
 import dev.shardwright.cli.convert.text.Documents;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.live.LiveCluster;
 import dev.shardwright.e2e.harness.Cluster;
@@ -152,10 +153,12 @@ class WayBackTest {
     private List<String> previewOfUpgrade() {
         String yaml = ClusterManifest.of(search).withVersion(AVAILABLE.major(9)).yaml();
         try (LiveCluster live = new LiveCluster(
-                new KubernetesClientBuilder()
-                        .withKubernetesSerialization(ClientJson.serialization())
-                        .withConfig(namespace.client().getConfiguration())
-                        .build(),
+                KubernetesAccess.of(
+                        new KubernetesClientBuilder()
+                                .withKubernetesSerialization(ClientJson.serialization())
+                                .withConfig(namespace.client().getConfiguration())
+                                .build(),
+                        namespace.name()),
                 namespace.name())) {
             return live.compare(Manifest.allIn(Documents.parse(yaml).list(), namespace.name()))
                     .getFirst()

@@ -16,8 +16,4 @@ public record ContentFinding(
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonPropertyDescription("The entry of spec.indices that solves the problem with a new index, as YAML.")
-        String edit) {
-    public ContentFinding(String object, String reason, String message) {
-        this(object, reason, message, null);
-    }
-}
+        String edit) {}

@@ -217,48 +217,6 @@ public record RestoreSpec(
         return lifecyclePolicies == LifecyclePolicies.Keep;
     }
 
-    /** A restore that mounts mounted indices again. */
-    public RestoreSpec(
-            ClusterRef clusterRef,
-            RepositoryRef repositoryRef,
-            SnapshotRef snapshotRef,
-            String snapshot,
-            List<String> indices,
-            Boolean partial,
-            Rename rename,
-            Boolean includeAliases,
-            Boolean includeGlobalState,
-            List<String> featureStates,
-            Map<String, Object> indexSettings,
-            List<String> ignoreIndexSettings,
-            LifecyclePolicies lifecyclePolicies,
-            Conflict conflict,
-            Verification verification,
-            CompareWith compareWith,
-            Boolean dryRun) {
-        this(
-                clusterRef,
-                repositoryRef,
-                snapshotRef,
-                snapshot,
-                null,
-                indices,
-                partial,
-                rename,
-                includeAliases,
-                includeGlobalState,
-                featureStates,
-                indexSettings,
-                ignoreIndexSettings,
-                lifecyclePolicies,
-                null,
-                conflict,
-                verification,
-                compareWith,
-                dryRun,
-                null);
-    }
-
     /** The snapshots from which the newest is chosen. */
     public record Latest(
             @Reported

@@ -50,6 +50,13 @@ public final class Json {
         }
     }
 
+    /** The texts in a list. Elasticsearch accepts one text in place of a list. */
+    public static List<String> texts(JsonNode oneOrList) {
+        return oneOrList.isTextual()
+                ? List.of(oneOrList.asText())
+                : oneOrList.valueStream().map(JsonNode::asText).toList();
+    }
+
     /** For a caller that needs the position of each value. */
     public static JsonParser parser(String text) throws IOException {
         return MAPPER.createParser(text);

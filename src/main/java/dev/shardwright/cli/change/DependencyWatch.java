@@ -14,8 +14,6 @@ import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Notices, during polls once a second, that a resource waits for a repository or a cluster that needs a person. The resource
@@ -30,10 +28,10 @@ public final class DependencyWatch {
     private static final int SECONDS_BETWEEN_CHECKS = 15;
 
     private static final Set<String> FOR_REPOSITORY =
-            names(SnapshotReason.RepositoryNotReady, SnapshotReason.RepositoryUnreadable);
+            Reason.names(SnapshotReason.RepositoryNotReady, SnapshotReason.RepositoryUnreadable);
 
     /** The resource waits until its cluster serves clients. */
-    private static final Set<String> FOR_SERVICE = names(
+    private static final Set<String> FOR_SERVICE = Reason.names(
             ConnectionReason.ClusterNotFormed,
             ConnectionReason.ClusterRestoring,
             ConnectionReason.ClusterIsStandby,
@@ -141,9 +139,5 @@ public final class DependencyWatch {
         return kubectl.get(kind.type(), name)
                 .optionalText()
                 .map(text -> new StoredResource(kind.named(name), KubectlJson.tree(text)));
-    }
-
-    private static Set<String> names(Reason... reasons) {
-        return Stream.of(reasons).map(Reason::name).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -102,10 +102,6 @@ public abstract class KubectlCommand implements Callable<Integer> {
         return kinds;
     }
 
-    public ConnectionOptions connection() {
-        return connection;
-    }
-
     private void refuseExtraOperands() {
         List<String> allowed = placeholders();
         if (operands.size() <= allowed.size()

@@ -131,32 +131,6 @@ public record ElasticsearchFacts(
                     Optional.empty());
         }
 
-        /** The facts about a cluster that accepts writes, and in which no shard waits. */
-        public Known(
-                Instant at,
-                String clusterName,
-                Optional<String> clusterUuid,
-                boolean uuidCommitted,
-                Optional<String> masterNode,
-                List<Node> nodes,
-                Votes votes,
-                ClusterHealth health,
-                Optional<Details> details) {
-            this(
-                    at,
-                    clusterName,
-                    clusterUuid,
-                    uuidCommitted,
-                    masterNode,
-                    nodes,
-                    votes,
-                    health,
-                    details,
-                    WriteBlocks.NONE,
-                    Optional.empty(),
-                    List.of());
-        }
-
         private Known with(Optional<Details> otherDetails, Pace otherPace) {
             return new Known(
                     at,

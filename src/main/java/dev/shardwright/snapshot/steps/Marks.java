@@ -72,12 +72,7 @@ public record Marks(TargetCluster cluster) {
             boolean isRecovery,
             boolean allIndices,
             boolean hiddenData,
-            boolean hasLeftOut) {
-        public Restored(
-                String snapshot, Instant startedAt, boolean isRecovery, boolean allIndices, boolean hiddenData) {
-            this(snapshot, startedAt, isRecovery, allIndices, hiddenData, false);
-        }
-    }
+            boolean hasLeftOut) {}
 
     /**
      * The Restores that have succeeded in this cluster, or in one whose global state it has restored. A Restore whose mark is

@@ -9,6 +9,7 @@ import dev.shardwright.apiserver.Controllers;
 import dev.shardwright.apiserver.Kubectl;
 import dev.shardwright.apiserver.operator.OperatorTest;
 import dev.shardwright.cli.convert.text.Documents;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.Manifest;
 import dev.shardwright.cli.preview.ManifestSecret;
 import dev.shardwright.cli.preview.PoolChange;
@@ -136,7 +137,7 @@ class LivePreviewApiServerTest extends OperatorTest {
         String file =
                 "---\n{apiVersion: shardwright.dev/v1alpha1, kind: %s, metadata: {name: a}, spec: {%s clusterRef: {name: es}}}"
                         .formatted(kind, fields);
-        try (LiveCluster cluster = new LiveCluster(server.client(agent()), namespace)) {
+        try (LiveCluster cluster = new LiveCluster(KubernetesAccess.of(server.client(agent()), namespace), namespace)) {
             ResourceReport report = only(Previewer.reports(manifests(file), cluster, false));
 
             assertThat(report.notJudged()).singleElement().asString().contains("without ElasticCluster es");
@@ -556,7 +557,7 @@ class LivePreviewApiServerTest extends OperatorTest {
     }
 
     private List<ResourceReport> compare(KubernetesClient user, List<Manifest> manifests) {
-        try (LiveCluster cluster = new LiveCluster(user, namespace)) {
+        try (LiveCluster cluster = new LiveCluster(KubernetesAccess.of(user, namespace), namespace)) {
             return cluster.compare(manifests);
         }
     }

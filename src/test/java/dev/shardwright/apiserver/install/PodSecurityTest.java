@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The API server enforces the Pod Security level of the namespace, also in a dry run. */
@@ -86,7 +87,7 @@ class PodSecurityTest extends OperatorTest {
                 """, Migration.class);
 
         assertThat(refusal(new CopyJob(migration)
-                        .of("op:1")
+                        .of("op:1", Map.of())
                         .getSpec()
                         .getTemplate()
                         .getSpec()))

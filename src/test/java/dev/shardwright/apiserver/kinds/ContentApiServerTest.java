@@ -136,8 +136,8 @@ class ContentApiServerTest extends OperatorTest {
         apply("warned", external() + "componentTemplates: {old: {template: {}}, other: {template: {}}}");
         awaitReason("warned", "Applied");
         assertThat(content("warned").get().getStatus().warnings())
-                .containsExactly(
-                        new ContentFinding("componentTemplates/old", "ElasticsearchWarning", "PUT is deprecated"));
+                .containsExactly(new ContentFinding(
+                        "componentTemplates/old", "ElasticsearchWarning", "PUT is deprecated", null));
         assertThat(client.v1().events().inNamespace(namespace).list().getItems())
                 .filteredOn(event -> event.getReason().equals("ElasticsearchWarning"))
                 .extracting(Event::getMessage)

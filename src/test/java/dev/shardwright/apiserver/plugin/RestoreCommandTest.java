@@ -99,7 +99,8 @@ class RestoreCommandTest {
                                 description,
                                 Stream.concat(Stream.of("shardwright"), Stream.of(words))
                                         .toArray(String[]::new))
-                        .command());
+                        .command(),
+                null);
     }
 
     private void afterTheCheck(String status) {

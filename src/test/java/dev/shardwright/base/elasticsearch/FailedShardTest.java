@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.AllocationExplanation;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.cluster.Shards;
@@ -80,7 +81,7 @@ class FailedShardTest {
                 HttpElasticsearch api = new HttpElasticsearch(
                         new Target(
                                 List.of(server.endpoint("es")), false, "op", "password", List.of(), Optional.empty()),
-                        NO_DEADLINE)) {
+                        new Limits(NO_DEADLINE, NO_DEADLINE))) {
             return api.explain(Shards.of("w/0: -").getFirst()).asOptional().orElseThrow();
         }
     }

@@ -9,6 +9,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.base.elasticsearch.cluster.DetailAnswers;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
+import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.time.Duration;
@@ -222,7 +223,7 @@ class HttpChangesTest extends OneServerTest {
         try (RawServer silent = new RawServer(RawServer::readOn);
                 HttpElasticsearch impatient = new HttpElasticsearch(
                         new Target(List.of(silent.endpoint()), false, "op", "pw", List.of(), Optional.empty()),
-                        Duration.ofMillis(300))) {
+                        new Limits(Duration.ofMillis(300), Duration.ofMillis(300)))) {
             assertThat(failure(impatient.drain(Set.of("a"))).problem()).isEqualTo(FailureKind.TIMED_OUT);
         }
     }

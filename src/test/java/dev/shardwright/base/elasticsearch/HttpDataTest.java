@@ -152,7 +152,8 @@ class HttpDataTest extends OneDataServerTest {
                 List.of(
                         new FailedShard("a", 1, Optional.of("W7bNoHEnTAm"), "node shutdown"),
                         new FailedShard("a", 2, Optional.empty(), "")),
-                Map.of("shardwright.dev/uid", "x-y"));
+                Map.of("shardwright.dev/uid", "x-y"),
+                Map.of("security", List.of(".security-7")));
         assertThat(acceptedValue(api.snapshot("r", "nightly-1"))).contains(partial);
         assertThat(acceptedValue(api.snapshotSummaries("r", List.of("nightly-1", "gone"))))
                 .containsExactly(FakeCatalog.summary(partial));

@@ -144,8 +144,9 @@ class HttpQueriesTest extends OneServerTest {
                                 0,
                                 true,
                                 Optional.of(8537000),
-                                Map.of("include._tier_preference", "data_hot", "require.box", "x")),
-                        new IndexInfo("one", 1, false, Optional.of(7172999), Map.of()));
+                                Map.of("include._tier_preference", "data_hot", "require.box", "x"),
+                                false),
+                        new IndexInfo("one", 1, false, Optional.of(7172999), Map.of(), false));
         assertThat(answer(
                         SnapshotAnswers.NO_INDICES, (HttpElasticsearch es) -> es.indicesWithMappings(List.of("gone"))))
                 .isEmpty();

@@ -13,7 +13,7 @@ public final class TestClients {
     private TestClients() {}
 
     public static HttpElasticsearch elasticsearch(Target target) {
-        return new HttpElasticsearch(target, NO_DEADLINE);
+        return new HttpElasticsearch(target, new Limits(NO_DEADLINE, NO_DEADLINE));
     }
 
     public static HttpData data(Target target) {

@@ -52,7 +52,8 @@ class UpgradeFactsReaderTest extends OneDataServerTest {
     @Test
     void parsesAllParts() {
         UpgradeFacts facts = facts(REPORT);
-        assertThat(facts.indices()).containsExactly(new UpgradeFacts.Index("old", 7172999, false, false, true));
+        assertThat(facts.indices())
+                .containsExactly(new UpgradeFacts.Index("old", 7172999, false, false, true, List.of()));
         assertThat(facts.capacity().disks()).extracting(NodeDisk::node).containsExactly("a1", "a3");
         assertThat(facts.deprecations())
                 .isEqualTo(new Deprecations.Reported(List.of(

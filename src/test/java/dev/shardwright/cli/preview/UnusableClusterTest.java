@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.shardwright.base.kubernetes.json.ClientJson;
 import dev.shardwright.cli.convert.text.Documents;
+import dev.shardwright.cli.kubeconfig.KubernetesAccess;
 import dev.shardwright.cli.preview.live.LiveCluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -65,7 +66,7 @@ class UnusableClusterTest {
                 .withConfig(config)
                 .withKubernetesSerialization(ClientJson.serialization())
                 .build();
-        try (LiveCluster cluster = new LiveCluster(client, "default")) {
+        try (LiveCluster cluster = new LiveCluster(KubernetesAccess.of(client, "default"), "default")) {
             String yaml = Files.readString(Path.of("samples/single-node.yaml"));
             return cluster.compare(Manifest.allIn(Documents.parse(yaml).list(), "default"));
         } finally {

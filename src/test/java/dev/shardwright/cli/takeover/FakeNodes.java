@@ -11,6 +11,7 @@ import dev.shardwright.base.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.base.elasticsearch.cluster.Roles;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
@@ -178,7 +179,9 @@ final class FakeNodes implements TakeoverApi {
                         Optional.empty(),
                         nodes,
                         voters(),
-                        List.copyOf(exclusions)),
+                        List.copyOf(exclusions),
+                        WriteBlocks.NONE,
+                        List.of()),
                 shards,
                 shards.stream().allMatch(ShardCopy::isActive)
                         ? ClusterHealth.Status.GREEN

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ApplierTest {
     private final ElasticCluster cluster = Fixtures.clusterOfPool("");
     private final Kubernetes kubernetes = new Kubernetes();
-    private final Applier applier = new Applier(kubernetes, kubernetes);
+    private final Applier applier = new Applier(kubernetes, kubernetes, (about, from, to) -> {});
     private int built;
 
     @Test

@@ -228,7 +228,7 @@ class MovingPodsTest {
     private void act(Scene scene, Plan plan) {
         Kubernetes kubernetes = new Kubernetes();
         new PlanExecutor(
-                        new Applier(kubernetes, kubernetes),
+                        new Applier(kubernetes, kubernetes, (about, from, to) -> {}),
                         new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
                         new ClaimCheck(kubernetes, kubernetes),
                         (cluster, requested) -> steps.addAll(requested),

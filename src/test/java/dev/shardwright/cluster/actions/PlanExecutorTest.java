@@ -177,7 +177,7 @@ class PlanExecutorTest {
     private PlanExecutor executor() {
         Kubernetes kubernetes = new Kubernetes();
         return new PlanExecutor(
-                new Applier(kubernetes, kubernetes),
+                new Applier(kubernetes, kubernetes, (about, from, to) -> {}),
                 new KubernetesActions(kubernetes, kubernetes, new PendingDeletions()),
                 new ClaimCheck(kubernetes, kubernetes),
                 (cluster, steps) -> {},

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.cluster.observation.DiskUse.Mark;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +27,19 @@ class DiskUseTest {
     })
     void theWatermarksOfElasticsearchApply(
             long total, long free, String role, String enabled, int percent, Mark passed, Mark near) {
-        ClusterSettings settings = new ClusterSettings(Map.of(
-                "disk.threshold_enabled", enabled,
-                "disk.watermark.low", "85%",
-                "disk.watermark.low.max_headroom", "200gb",
-                "disk.watermark.high", "90%",
-                "disk.watermark.high.max_headroom", "150gb",
-                "disk.watermark.flood_stage", "95%",
-                "disk.watermark.flood_stage.max_headroom", "100gb"));
+        ClusterSettings settings = new ClusterSettings(
+                Map.of(
+                        "disk.threshold_enabled", enabled,
+                        "disk.watermark.low", "85%",
+                        "disk.watermark.low.max_headroom", "200gb",
+                        "disk.watermark.high", "90%",
+                        "disk.watermark.high.max_headroom", "150gb",
+                        "disk.watermark.flood_stage", "95%",
+                        "disk.watermark.flood_stage.max_headroom", "100gb"),
+                List.of(),
+                List.of(),
+                RecoveryRate.DEFAULT,
+                PartialResults.NONE);
 
         assertThat(DiskUse.of(new NodeDisk("a", total * GB, free * GB), List.of(role), settings))
                 .isEqualTo(new DiskUse(percent, passed, near));

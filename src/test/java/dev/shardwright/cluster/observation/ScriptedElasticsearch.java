@@ -20,12 +20,14 @@ import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.cluster.NodeHealth;
 import dev.shardwright.base.elasticsearch.cluster.NodeSetup;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
 import dev.shardwright.base.elasticsearch.cluster.StateApi;
 import dev.shardwright.base.elasticsearch.cluster.StateApi.ClusterState;
 import dev.shardwright.base.elasticsearch.cluster.Statistics;
 import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
@@ -62,7 +64,7 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     public Optional<Consumer<String>> whenAsked = Optional.empty();
     public Set<String> draining = Set.of();
     public Set<String> shardsOn = Set.of("d-0");
-    List<IndexInfo> indices = List.of(new IndexInfo("books", 0, false, Optional.of(8537000), Map.of()));
+    List<IndexInfo> indices = List.of(new IndexInfo("books", 0, false, Optional.of(8537000), Map.of(), false));
     List<IndexInfo> systemIndices = List.of();
     Optional<StateApi> master = Optional.empty(); // empty if all nodes answer alike
     boolean hasMasterAddress = true;
@@ -151,7 +153,12 @@ public final class ScriptedElasticsearch implements ElasticsearchApi.Connection 
     public Reply<ClusterSettings> settings() {
         return reply(
                 "settings",
-                new ClusterSettings(Map.of("enable", "all", ClusterSettings.DRAIN_KEY, String.join(",", draining))));
+                new ClusterSettings(
+                        Map.of("enable", "all", ClusterSettings.DRAIN_KEY, String.join(",", draining)),
+                        List.of(),
+                        List.of(),
+                        RecoveryRate.DEFAULT,
+                        PartialResults.NONE));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.shardwright.api.NodePlanStatusBuilder;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth.Status;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.base.elasticsearch.upgrade.UpgradeFacts;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.base.kubernetes.status.Conditions;
@@ -176,7 +177,10 @@ class ClusterStatusFactoryTest {
                                 known.nodes(),
                                 known.votes(),
                                 recovering,
-                                known.details()))));
+                                known.details(),
+                                WriteBlocks.NONE,
+                                Optional.empty(),
+                                List.of()))));
         assertCondition(status, "Ready", "False", "StateNotRecovered");
         assertThat(condition(status, "Ready").getMessage()).contains("is recovering the cluster state");
         assertThat(Reports.events(List.of(), status.conditions()))
@@ -364,7 +368,7 @@ class ClusterStatusFactoryTest {
     @Test
     void blockedUpgradeStaysKnownWhenTheOperatorStartsAgain() {
         ElasticCluster upgraded = Fixtures.formed(Fixtures.cluster(Fixtures.SPEC.replace("8.19.21", "9.5.3")));
-        UpgradeFacts.Index old = new UpgradeFacts.Index("old", 7172999, false, false, true);
+        UpgradeFacts.Index old = new UpgradeFacts.Index("old", 7172999, false, false, true, List.of());
         World world = World.settled(cluster).upgrade(Optional.of(Fixtures.read(NOW, Fixtures.upgradeFacts(old))));
         ElasticClusterStatus blocked = status(upgraded, world);
         assertCondition(blocked, "Stalled", "True", "UpgradeBlocked");

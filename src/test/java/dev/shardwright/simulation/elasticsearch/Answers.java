@@ -122,7 +122,8 @@ final class Answers {
                                 .count()),
                         i.autoExpands(),
                         Optional.of(i.createdVersion()),
-                        i.allocation()))
+                        i.allocation(),
+                        false))
                 .toList();
     }
 

@@ -405,6 +405,7 @@ public final class SimElasticsearch {
     }
 
     private static List<SnapshotActivity> running(String name) {
-        return List.of(new SnapshotActivity(false, name, Optional.empty(), 1, 0, Optional.empty()));
+        return List.of(
+                new SnapshotActivity(false, "", name, Optional.empty(), 1, 0, Optional.empty(), Optional.empty()));
     }
 }

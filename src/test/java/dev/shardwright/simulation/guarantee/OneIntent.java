@@ -2,6 +2,8 @@ package dev.shardwright.simulation.guarantee;
 
 import dev.shardwright.api.NodePlanStatus.Intent;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.cluster.plan.nodes.NodePlan;
 import dev.shardwright.cluster.status.ReconcileResult;
 import dev.shardwright.simulation.World;
@@ -23,8 +25,13 @@ final class OneIntent implements Guarantee {
         takeDown.nodes().stream()
                 .filter(n -> world.elasticsearch().process(n).isPresent())
                 .forEach(restarted::add);
-        Set<String> draining =
-                new ClusterSettings(world.elasticsearch().routing().allocation().settings()).draining();
+        Set<String> draining = new ClusterSettings(
+                        world.elasticsearch().routing().allocation().settings(),
+                        List.of(),
+                        List.of(),
+                        RecoveryRate.DEFAULT,
+                        PartialResults.NONE)
+                .draining();
         takeDown.nodes().stream()
                 .flatMap(n -> world.member(n).map(EsNode::name).stream())
                 .filter(draining::contains)

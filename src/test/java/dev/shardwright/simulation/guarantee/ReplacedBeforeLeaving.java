@@ -4,9 +4,12 @@ import dev.shardwright.api.ElasticClusterSpec;
 import dev.shardwright.api.OverridableRule;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView.VotingExclusion;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.simulation.World;
 import dev.shardwright.simulation.elasticsearch.EsNode;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,8 +27,13 @@ final class ReplacedBeforeLeaving implements Guarantee {
 
     @Override
     public void always(World world) {
-        Set<String> leaving = new HashSet<>(
-                new ClusterSettings(world.elasticsearch().routing().allocation().settings()).draining());
+        Set<String> leaving = new HashSet<>(new ClusterSettings(
+                        world.elasticsearch().routing().allocation().settings(),
+                        List.of(),
+                        List.of(),
+                        RecoveryRate.DEFAULT,
+                        PartialResults.NONE)
+                .draining());
         world.elasticsearch().votes().exclusions().stream()
                 .map(VotingExclusion::nodeName)
                 .forEach(leaving::add);

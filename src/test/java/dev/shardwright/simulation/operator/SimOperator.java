@@ -106,7 +106,7 @@ public final class SimOperator {
 
         OperatorProcess() {
             PendingDeletions expectations = new PendingDeletions();
-            Applier applier = new Applier(kubernetes, informers);
+            Applier applier = new Applier(kubernetes, informers, (about, from, to) -> {});
             PlanExecutor executor = new PlanExecutor(
                     applier,
                     new KubernetesActions(kubernetes, informers, expectations),

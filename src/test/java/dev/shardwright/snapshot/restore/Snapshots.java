@@ -34,6 +34,7 @@ public final class Snapshots {
                 Optional.empty(),
                 new SnapshotInfo.Shards(whole.shards().total(), whole.shards().total() - shards.size(), shards.size()),
                 shards,
+                Map.of(),
                 Map.of());
     }
 
@@ -54,7 +55,8 @@ public final class Snapshots {
                 info.end(),
                 info.shards(),
                 info.failures(),
-                info.metadata());
+                info.metadata(),
+                info.indicesByFeature());
     }
 
     public static SnapshotInfo with(
@@ -78,6 +80,7 @@ public final class Snapshots {
                 Optional.empty(),
                 new SnapshotInfo.Shards(indices.size() * 2, indices.size() * 2, 0),
                 List.of(),
-                Map.of());
+                Map.of(),
+                featureIndices.isEmpty() ? Map.of() : Map.of("security", featureIndices));
     }
 }

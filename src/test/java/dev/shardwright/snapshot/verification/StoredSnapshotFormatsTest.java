@@ -237,7 +237,8 @@ class StoredSnapshotFormatsTest {
                 Optional.empty(),
                 new SnapshotInfo.Shards(1, 1, 0),
                 List.of(),
-                metadata);
+                metadata,
+                Map.of());
     }
 
     private CatalogEntry entry(String key, String sample) {

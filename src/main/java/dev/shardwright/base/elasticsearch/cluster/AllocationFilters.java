@@ -1,7 +1,7 @@
 package dev.shardwright.base.elasticsearch.cluster;
 
 import dev.shardwright.base.elasticsearch.Wildcards;
-import java.util.Arrays;
+import dev.shardwright.base.util.CommaList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +66,6 @@ public record AllocationFilters(Map<String, String> settings) {
 
     /** The entries of a list with commas. */
     public static Stream<String> values(String list) {
-        return Arrays.stream(list.split(",", -1)).map(String::strip).filter(value -> !value.isEmpty());
+        return CommaList.entries(list).stream();
     }
 }

@@ -2,6 +2,7 @@ package dev.shardwright.base.elasticsearch.cluster;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.shardwright.base.util.CommaList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +51,7 @@ public record Awareness(List<String> attributes, ClusterSettings settings, List<
     }
 
     private int values(String attribute) {
-        List<String> forced = ClusterSettings.list(
+        List<String> forced = CommaList.entries(
                 settings.value("awareness.force." + attribute + ".values").orElse(""));
         return (int) Stream.concat(forced.stream(), dataNodes.stream().map(node -> node.get(attribute)))
                 .filter(Objects::nonNull)

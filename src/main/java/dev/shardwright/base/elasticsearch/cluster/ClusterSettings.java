@@ -2,7 +2,7 @@ package dev.shardwright.base.elasticsearch.cluster;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
 import dev.shardwright.base.elasticsearch.settings.PartialResults;
-import java.util.Arrays;
+import dev.shardwright.base.util.CommaList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,19 +46,14 @@ public record ClusterSettings(
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,9})?)(b|[kmgtp]b?)");
     private static final String UNITS = "bkmgtp";
 
-    /** Settings whose awareness attributes, if there are any, come from elasticsearch.yml. */
-    public ClusterSettings(Map<String, String> allocation) {
-        this(allocation, List.of(), List.of(), RecoveryRate.DEFAULT, PartialResults.NONE);
-    }
-
     /** The awareness attributes that are in force. */
     public List<String> awareness() {
-        return list(value(Awareness.KEY).orElse(""));
+        return CommaList.entries(value(Awareness.KEY).orElse(""));
     }
 
     /** The nodes from which the operator moves all shards away. */
     public Set<String> draining() {
-        return new TreeSet<>(list(value(DRAIN_KEY).orElse("")));
+        return new TreeSet<>(CommaList.entries(value(DRAIN_KEY).orElse("")));
     }
 
     /** One setting; empty when it has neither a value nor a default. */
@@ -82,14 +77,6 @@ public record ClusterSettings(
                     ? Optional.empty()
                     : Optional.of(new Watermark.Used(used, bytes));
         });
-    }
-
-    /** The entries of a setting that is a list. */
-    static List<String> list(String text) {
-        return Arrays.stream(text.split(",", -1))
-                .map(String::strip)
-                .filter(entry -> !entry.isEmpty())
-                .toList();
     }
 
     static Optional<Long> bytes(String text) {

@@ -26,27 +26,6 @@ public record ClusterView(
         WriteBlocks writeBlocks,
         List<SnapshotActivity> snapshots) {
 
-    /** The view of a cluster that accepts writes, and runs no snapshot. */
-    public ClusterView(
-            String clusterName,
-            Optional<String> clusterUuid,
-            boolean uuidCommitted,
-            Optional<String> masterNodeName,
-            List<Member> nodes,
-            List<String> votingConfigNodeIds,
-            List<VotingExclusion> votingExclusions) {
-        this(
-                clusterName,
-                clusterUuid,
-                uuidCommitted,
-                masterNodeName,
-                nodes,
-                votingConfigNodeIds,
-                votingExclusions,
-                WriteBlocks.NONE,
-                List.of());
-    }
-
     /** Whether the view names this node as the master. If it comes from that node, it is then current. */
     public boolean hasMaster(Optional<String> node) {
         return node.isPresent() && node.equals(masterNodeName);

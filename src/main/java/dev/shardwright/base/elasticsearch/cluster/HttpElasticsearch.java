@@ -21,7 +21,6 @@ import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import jakarta.json.JsonValue;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,10 +77,6 @@ public final class HttpElasticsearch implements ElasticsearchApi.Connection, Htt
     /** Creates a client, and sends nothing yet. */
     public HttpElasticsearch(Target target) {
         this(target, Limits.PATIENT);
-    }
-
-    public HttpElasticsearch(Target target, Duration budget) {
-        this(target, new Limits(budget, budget));
     }
 
     public HttpElasticsearch(Target target, Limits limits) {

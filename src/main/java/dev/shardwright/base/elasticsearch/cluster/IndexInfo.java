@@ -27,14 +27,4 @@ public record IndexInfo(
     public IndexInfo withReplicas(int number) {
         return new IndexInfo(name, number, autoExpands, createdVersion, allocation, mounted);
     }
-
-    /** An index whose data is on the nodes. */
-    public IndexInfo(
-            String name,
-            int replicas,
-            boolean autoExpands,
-            Optional<Integer> createdVersion,
-            Map<String, String> allocation) {
-        this(name, replicas, autoExpands, createdVersion, allocation, false);
-    }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.shardwright.base.elasticsearch.answer.FlatSettings;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity.Watermark;
 import dev.shardwright.base.elasticsearch.settings.PartialResults;
+import dev.shardwright.base.util.CommaList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ public record SettingsJson(
     }
 
     private static List<String> awareness(FlatSettings section) {
-        return ClusterSettings.list(
+        return CommaList.entries(
                 section.value(ClusterSettings.PREFIX + Awareness.KEY).orElse(""));
     }
 

@@ -35,17 +35,6 @@ public record SnapshotActivity(
 
     private static final Set<String> ENDED = Set.of("SUCCESS", "FAILED", "FAILURE", "MISSING");
 
-    /** One without a repository and without counters. */
-    public SnapshotActivity(
-            boolean isRestore,
-            String name,
-            Optional<Instant> start,
-            int shards,
-            int done,
-            Optional<Set<String>> nodeIds) {
-        this(isRestore, "", name, start, shards, done, nodeIds, Optional.empty());
-    }
-
     public CopyCounters.Task task() {
         return new CopyCounters.Task(isRestore, repository, name);
     }

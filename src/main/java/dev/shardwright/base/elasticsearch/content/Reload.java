@@ -8,6 +8,4 @@ import java.util.Map;
  *
  * @param failures the cause for each index whose analyzers were not reloaded on some node
  */
-public record Reload(Map<String, ErrorResponse> failures) {
-    public static final Reload DONE = new Reload(Map.of());
-}
+public record Reload(Map<String, ErrorResponse> failures) {}

@@ -41,16 +41,6 @@ public record Selection(
         Map<String, List<String>> members) {
     private static final Pattern WITHOUT_FEATURES = Pattern.compile("7\\.([0-9]|1[01])\\..*");
 
-    /** A selection without data streams. */
-    public Selection(
-            List<String> names,
-            List<IndexDetails> indices,
-            List<Unreadable> unreadable,
-            List<String> missing,
-            List<String> system) {
-        this(names, indices, unreadable, missing, system, Map.of());
-    }
-
     /** What decides whether an index is selected. */
     private record Candidate(String name, List<String> aliases, boolean hidden, boolean system) {
         /**

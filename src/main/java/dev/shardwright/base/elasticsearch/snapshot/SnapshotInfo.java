@@ -44,42 +44,6 @@ public record SnapshotInfo(
         Map<String, String> metadata,
         Map<String, List<String>> indicesByFeature) {
 
-    /** A snapshot with the state of at most one feature. */
-    public SnapshotInfo(
-            String name,
-            String uuid,
-            State state,
-            String reason,
-            List<String> indices,
-            List<String> dataStreams,
-            List<String> featureStates,
-            List<String> featureIndices,
-            Optional<Boolean> globalState,
-            Optional<String> version,
-            Optional<Instant> start,
-            Optional<Instant> end,
-            Shards shards,
-            List<FailedShard> failures,
-            Map<String, String> metadata) {
-        this(
-                name,
-                uuid,
-                state,
-                reason,
-                indices,
-                dataStreams,
-                featureStates,
-                featureIndices,
-                globalState,
-                version,
-                start,
-                end,
-                shards,
-                failures,
-                metadata,
-                featureStates.isEmpty() ? Map.of() : Map.of(featureStates.getFirst(), featureIndices));
-    }
-
     public enum State {
         IN_PROGRESS,
         SUCCESS,

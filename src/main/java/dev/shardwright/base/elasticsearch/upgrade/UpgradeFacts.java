@@ -16,11 +16,6 @@ import java.util.Set;
  */
 public record UpgradeFacts(
         List<Index> indices, ClusterCapacity capacity, Deprecations deprecations, Set<String> clusterSettings) {
-    /** The facts about a cluster without persistent and transient settings. */
-    public UpgradeFacts(List<Index> indices, ClusterCapacity capacity, Deprecations deprecations) {
-        this(indices, capacity, deprecations, Set.of());
-    }
-
     /** Whether an earlier upgrade has renamed a setting, because its version did not know it. */
     public static boolean isArchived(String setting) {
         return setting.startsWith("archived.");
@@ -38,11 +33,6 @@ public record UpgradeFacts(
             String name, int version, boolean system, boolean readOnly, boolean mayBeReadOnly, List<String> archived) {
         /** Archives are indices that an even older version created. */
         private static final int OLDEST_REGULAR = 7_000_000;
-
-        /** An index without archived settings. */
-        public Index(String name, int version, boolean system, boolean readOnly, boolean mayBeReadOnly) {
-            this(name, version, system, readOnly, mayBeReadOnly, List.of());
-        }
 
         static Index of(IndexDetails index) {
             Map<String, String> settings = index.settings();

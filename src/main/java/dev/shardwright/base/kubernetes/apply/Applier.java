@@ -58,11 +58,6 @@ public final class Applier {
         this.listener = listener;
     }
 
-    /** Creates an applier that tells no listener about its writes. */
-    public Applier(KubernetesApi api, ObjectCache caches) {
-        this(api, caches, (owner, before, after) -> {});
-    }
-
     /** Gets each object that was created, written or compared. */
     public interface Listener {
         /** The two objects are the same if it is new, or if no write was needed. */

@@ -9,7 +9,6 @@ import dev.shardwright.cli.preview.PreviewFailedException;
 import dev.shardwright.cli.preview.ResourceReport;
 import dev.shardwright.cli.preview.schema.Kinds;
 import dev.shardwright.cli.terminal.CommandFailure;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +22,8 @@ public final class LiveCluster implements Baseline, AutoCloseable {
     private final ApiServer api;
     private final String namespace;
 
-    /** Creates a baseline that owns the client: closing it closes the client. */
-    public LiveCluster(KubernetesClient client, String namespace) {
-        this(KubernetesAccess.of(client, namespace), namespace);
-    }
-
-    private LiveCluster(KubernetesAccess access, String namespace) {
+    /** Creates a baseline that owns the access: closing it closes the client. */
+    public LiveCluster(KubernetesAccess access, String namespace) {
         this.access = access;
         this.api = new ApiServer(access.client());
         this.namespace = namespace;

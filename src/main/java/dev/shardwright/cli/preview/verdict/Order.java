@@ -3,6 +3,7 @@ package dev.shardwright.cli.preview.verdict;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.selection.Expressions;
 import dev.shardwright.base.kubernetes.Quantities;
+import dev.shardwright.base.util.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -46,16 +47,9 @@ final class Order {
             return false;
         }
         if (field.matches(".*indices|names") && wide.path(0).isTextual()) {
-            return selectsAll(texts(wide), texts(narrow));
+            return selectsAll(Json.texts(wide), Json.texts(narrow));
         }
         return narrow.valueStream().allMatch(entry -> wide.valueStream().anyMatch(other -> includes(other, entry)));
-    }
-
-    /** Elasticsearch accepts one value in place of a list. */
-    static List<String> texts(JsonNode list) {
-        return list.isTextual()
-                ? List.of(list.asText())
-                : list.valueStream().map(JsonNode::asText).toList();
     }
 
     private static boolean includes(JsonNode wide, JsonNode narrow) {

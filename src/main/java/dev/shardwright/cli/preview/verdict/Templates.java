@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.elasticsearch.Wildcards;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.content.plan.objects.Bodies;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +78,7 @@ record Templates(ObjectNode declared) {
     private Expiry expiry(String index) {
         JsonNode template = body(winner(index));
         Map<String, JsonNode> values = new HashMap<>();
-        for (String name : Order.texts(template.path("composed_of"))) {
+        for (String name : Json.texts(template.path("composed_of"))) {
             if (!declared.path("componentTemplates").has(name)) {
                 return new Expiry("components " + template.path("composed_of"), "" + template.at("/template/settings"));
             }
@@ -106,7 +107,7 @@ record Templates(ObjectNode declared) {
     }
 
     private List<String> patterns(String template) {
-        return Order.texts(body(template).path("index_patterns"));
+        return Json.texts(body(template).path("index_patterns"));
     }
 
     private JsonNode body(String template) {

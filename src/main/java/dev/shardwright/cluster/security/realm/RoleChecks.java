@@ -3,6 +3,7 @@ package dev.shardwright.cluster.security.realm;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.Auth;
 import dev.shardwright.base.util.Digest;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.cluster.security.realm.FileRealm.InvalidRealmException;
 import dev.shardwright.cluster.security.realm.FileRealm.RoleDocument;
 import dev.shardwright.cluster.security.realm.SpecUsers.Assignment;
@@ -63,15 +64,9 @@ public record RoleChecks(List<Role> roles) {
 
     /** Kibana writes a grant of all fields into each role, and Elasticsearch allows that with any license. */
     private static boolean hidesFields(JsonNode security) {
-        List<String> granted = texts(security.path("grant"));
-        return !texts(security.path("except")).isEmpty()
+        List<String> granted = Json.texts(security.path("grant"));
+        return !Json.texts(security.path("except")).isEmpty()
                 || (security.hasNonNull("grant") && !granted.equals(List.of("*")));
-    }
-
-    private static List<String> texts(JsonNode oneOrList) {
-        return oneOrList.isTextual()
-                ? List.of(oneOrList.asText())
-                : oneOrList.valueStream().map(JsonNode::asText).toList();
     }
 
     /** The checks of all other roles. */

@@ -7,6 +7,7 @@ import dev.shardwright.api.SecretRef;
 import dev.shardwright.base.kubernetes.KibanaNames;
 import dev.shardwright.base.kubernetes.UserNames;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
+import dev.shardwright.base.util.CommaList;
 import dev.shardwright.cluster.security.realm.FileRealm.RealmUser;
 import dev.shardwright.cluster.security.realm.FileRealm.RoleDocument;
 import dev.shardwright.cluster.security.realm.UserFile.Member;
@@ -55,7 +56,7 @@ public record SpecUsers(
             Optional<Secret> secret = secrets.apply(ref.secretName());
             String user = userIn(ref.secretName(), secret);
             List<Assignment> given = new ArrayList<>();
-            UserFile.names(text(secret, "roles"))
+            CommaList.entries(text(secret, "roles"))
                     .forEach(role -> given.add(new Assignment(role, user, ref.secretName())));
             given.addAll(assignments(members, user));
             assignments.addAll(given);

@@ -1,7 +1,7 @@
 package dev.shardwright.cluster.security.realm;
 
+import dev.shardwright.base.util.CommaList;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,20 +61,12 @@ record UserFile(List<User> users, List<Member> members) {
         List<Member> members = new ArrayList<>();
         for (Line line : lines(secret, USERS_ROLES, usersRoles, "role:user,user")) {
             check(line.place(), "the role name", line.name());
-            for (String user : names(line.value())) {
+            for (String user : CommaList.entries(line.value())) {
                 check(line.place(), "a user name", user);
                 members.add(new Member(line.place(), line.name(), user));
             }
         }
         return new UserFile(hashed, members);
-    }
-
-    /** The names in a comma-separated list. */
-    static List<String> names(String list) {
-        return Arrays.stream(list.split(",", -1))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
     }
 
     private static List<Line> lines(String secret, String key, String text, String format)

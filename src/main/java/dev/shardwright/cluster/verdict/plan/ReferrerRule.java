@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +42,7 @@ import java.util.stream.Stream;
  */
 public final class ReferrerRule {
     /** The reasons of a resource that only repeats what the cluster reports. */
-    private static final Set<String> FOR_CLUSTER = names(
+    private static final Set<String> FOR_CLUSTER = Reason.names(
             ConnectionReason.ClusterMissing,
             ConnectionReason.ClusterNotFormed,
             ConnectionReason.ClusterRestoring,
@@ -60,7 +59,7 @@ public final class ReferrerRule {
             UserReason.WaitingForNodes);
 
     /** Steps of a creation or change that are only a problem if they last. The resource is Stalled then. */
-    private static final Set<String> STEPS = names(
+    private static final Set<String> STEPS = Reason.names(
             KibanaReason.Starting,
             KibanaReason.TakingSnapshot,
             KibanaReason.IntermediateVersion,
@@ -68,7 +67,7 @@ public final class ReferrerRule {
 
     /** Protected is False with these although no run has failed. */
     private static final Set<String> WITHOUT_FAILURE =
-            names(ScheduleReason.NoRunYet, ScheduleReason.RepositoryNotReady);
+            Reason.names(ScheduleReason.NoRunYet, ScheduleReason.RepositoryNotReady);
 
     private final CustomResource<?, ?> resource;
     private final List<Condition> conditions;
@@ -281,9 +280,5 @@ public final class ReferrerRule {
     private String name() {
         return resource.getClass().getAnnotation(ShortNames.class).value()[0] + "/"
                 + resource.getMetadata().getName();
-    }
-
-    private static Set<String> names(Reason... reasons) {
-        return Stream.of(reasons).map(Reason::name).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.shardwright.base.util.CommaList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public record AnalysisChain(ObjectNode parts) {
         JsonNode value = analyzer.path(kind);
         Stream<String> names = value.isArray()
                 ? value.valueStream().map(JsonNode::asText)
-                : Stream.of(value.asText().split(",", -1)).map(String::strip).filter(name -> !name.isEmpty());
+                : CommaList.entries(value.asText()).stream();
         return names.map(name ->
                         analysis.path(kind).has(name) ? analysis.path(kind).get(name) : TextNode.valueOf(name))
                 .toList();

@@ -78,11 +78,5 @@ public record CopyOrder(
         public IndexCopy {
             histories = Objects.requireNonNullElse(histories, Histories.UNKNOWN);
         }
-
-        /** A copy that keeps its own mappings, and whose histories are not checked. */
-        public IndexCopy(
-                String source, String sourceUuid, int shards, boolean tracksChanges, String target, String targetUuid) {
-            this(source, sourceUuid, shards, tracksChanges, target, targetUuid, true, null, Histories.UNKNOWN);
-        }
     }
 }

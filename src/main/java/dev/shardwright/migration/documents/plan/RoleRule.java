@@ -95,7 +95,7 @@ public record RoleRule(String old, NewIndexBody next) {
     private static List<JsonNode> entriesFor(JsonNode role, String index, boolean ifUnknown) {
         return Stream.of("indices", "index")
                 .flatMap(key -> role.path(key).valueStream())
-                .filter(entry -> texts(entry.path("names"))
+                .filter(entry -> Json.texts(entry.path("names")).stream()
                         .anyMatch(pattern -> RolePattern.matches(pattern, index).orElse(ifUnknown)))
                 .toList();
     }
@@ -110,7 +110,7 @@ public record RoleRule(String old, NewIndexBody next) {
     }
 
     private static Stream<String> privileges(JsonNode entry) {
-        return texts(entry.path("privileges"))
+        return Json.texts(entry.path("privileges")).stream()
                 .map(privilege -> privilege.toLowerCase(Locale.ROOT))
                 .filter(privilege -> !privilege.equals("none"));
     }
@@ -134,16 +134,10 @@ public record RoleRule(String old, NewIndexBody next) {
     /** The granted and the excepted fields. */
     private static Optional<List<Set<String>>> fields(JsonNode entry) {
         JsonNode security = entry.path("field_security");
-        Set<String> granted = texts(security.path("grant")).collect(Collectors.toSet());
-        Set<String> excepted = texts(security.path("except")).collect(Collectors.toSet());
+        Set<String> granted = Set.copyOf(Json.texts(security.path("grant")));
+        Set<String> excepted = Set.copyOf(Json.texts(security.path("except")));
         return !security.hasNonNull("grant") || (granted.contains("*") && excepted.isEmpty())
                 ? Optional.empty()
                 : Optional.of(List.of(granted, excepted));
-    }
-
-    private static Stream<String> texts(JsonNode oneOrList) {
-        return oneOrList.isTextual()
-                ? Stream.of(oneOrList.asText())
-                : oneOrList.valueStream().map(JsonNode::asText);
     }
 }

@@ -68,11 +68,6 @@ public record CopyJob(Migration migration) {
         return NoUserData.MIGRATION + Digest.shortOf(migration.getMetadata().getUid());
     }
 
-    /** A Job whose pods connect without a proxy. */
-    public Job of(String image) {
-        return of(image, Map.of());
-    }
-
     /**
      * The Job, with the user's podTemplate merged into its pods. Both have the labels of the Migration.
      *

@@ -14,6 +14,7 @@ import dev.shardwright.base.elasticsearch.answer.Reply.Failure;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView.Member;
 import dev.shardwright.base.elasticsearch.cluster.ClusterView.VotingExclusion;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchApi.NodeVersion;
+import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import dev.shardwright.base.kubernetes.Remedies;
@@ -48,7 +49,8 @@ class HttpElasticsearchTest {
     @BeforeAll
     static void loadClasses() throws IOException {
         try (TestServer server = TestServer.plain().answers(200, Answers.VIEW);
-                HttpElasticsearch api = new HttpElasticsearch(target(server.endpoint("es")), NO_DEADLINE)) {
+                HttpElasticsearch api =
+                        new HttpElasticsearch(target(server.endpoint("es")), new Limits(NO_DEADLINE, NO_DEADLINE))) {
             assertThat(api.view().asOptional()).isPresent();
             server.answers(200, Answers.HEALTH);
             assertThat(api.health().asOptional()).isPresent();
@@ -378,7 +380,7 @@ class HttpElasticsearchTest {
 
     private HttpElasticsearch open(Duration budget, Endpoint... endpoints) {
         open.ifPresent(HttpElasticsearch::close);
-        open = Optional.of(new HttpElasticsearch(target(endpoints), budget));
+        open = Optional.of(new HttpElasticsearch(target(endpoints), new Limits(budget, budget)));
         return open.get();
     }
 

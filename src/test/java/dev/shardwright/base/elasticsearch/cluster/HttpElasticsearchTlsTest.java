@@ -12,6 +12,7 @@ import dev.shardwright.base.elasticsearch.TestServer;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Reply.Failure;
+import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.target.Target;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,7 +140,7 @@ class HttpElasticsearchTlsTest {
                                 "pw",
                                 List.of(AUTHORITY.certificatePem()),
                                 Optional.empty()),
-                        Duration.ofMillis(300))) {
+                        new Limits(Duration.ofMillis(300), Duration.ofMillis(300)))) {
             assertThat(problem(api.health())).isEqualTo(FailureKind.TIMED_OUT);
         }
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.elasticsearch.answer.FailureKind;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.cluster.NodeHealth.State;
+import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
 import dev.shardwright.base.elasticsearch.target.Target;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -110,7 +111,7 @@ class NodeHealthReaderTest {
         try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             var node = new Endpoint("node", port.getInetAddress().getHostAddress(), port.getLocalPort());
             var target = new Target(List.of(), false, "user", "password", List.of(), Optional.empty());
-            try (var api = new HttpElasticsearch(target, Duration.ofMillis(200))) {
+            try (var api = new HttpElasticsearch(target, new Limits(Duration.ofMillis(200), Duration.ofMillis(200)))) {
                 assertThat(api.healthOf(node).state()).isEqualTo(State.SILENT);
             }
         }

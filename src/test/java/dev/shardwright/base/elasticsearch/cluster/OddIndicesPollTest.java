@@ -84,7 +84,7 @@ class OddIndicesPollTest extends OneServerTest {
         withSettings(USUAL + ",\"index.routing.allocation.require._id\":null,\"index.auto_expand_replicas\":null,"
                 + "\"index.routing.allocation.include.box\":[\"a\",null,\"b\"]");
         assertThat(details().indices().get("odd"))
-                .isEqualTo(new IndexInfo("odd", 0, false, Optional.of(7172999), Map.of("include.box", "a,b")));
+                .isEqualTo(new IndexInfo("odd", 0, false, Optional.of(7172999), Map.of("include.box", "a,b"), false));
     }
 
     @Test

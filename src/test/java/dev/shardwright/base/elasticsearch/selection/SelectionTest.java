@@ -93,7 +93,7 @@ class SelectionTest {
         for (String expression : List.of("odd", "o*", "other")) {
             Selection selection = Selection.of(new Expressions(List.of(expression)), all, List.of(), true);
             assertThat(selection)
-                    .isEqualTo(new Selection(List.of("odd"), List.of(), List.of(odd), List.of(), List.of()));
+                    .isEqualTo(new Selection(List.of("odd"), List.of(), List.of(odd), List.of(), List.of(), Map.of()));
             assertThat(selection.streams()).isEmpty();
         }
         assertThat(Selection.of(new Expressions(List.of("*", "-odd")), all, List.of(), true)

@@ -6,6 +6,7 @@ import dev.shardwright.api.ConditionReason;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.NodeSetup;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.World;
@@ -54,7 +55,10 @@ class SpecComparisonTest {
                 List.of(node),
                 green.votes(),
                 green.health(),
-                Optional.empty());
+                Optional.empty(),
+                WriteBlocks.NONE,
+                Optional.empty(),
+                List.of());
         Plan plan = Planner.plan(
                 cluster, World.settled(cluster).facts(Fixtures.facts(known)).observe(), Fixtures.NOW);
         assertThat(plan.mayAct()).as("a difference blocks no change").isTrue();

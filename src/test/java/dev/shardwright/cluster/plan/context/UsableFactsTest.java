@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.ClusterHealth;
 import dev.shardwright.base.elasticsearch.cluster.ClusterSettings;
+import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.cluster.Shutdowns;
+import dev.shardwright.base.elasticsearch.cluster.WriteBlocks;
+import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
 import dev.shardwright.cluster.observation.ElasticsearchFacts;
@@ -58,10 +61,13 @@ class UsableFactsTest {
                         Fixtures.NOW.minusSeconds(detailsAge),
                         ShardTable.EMPTY,
                         Map.of(),
-                        new ClusterSettings(Map.of()),
+                        new ClusterSettings(Map.of(), List.of(), List.of(), RecoveryRate.DEFAULT, PartialResults.NONE),
                         Map.of(),
                         new Shutdowns.Unsupported(),
                         true,
-                        Duration.ofSeconds(took)))));
+                        Duration.ofSeconds(took))),
+                WriteBlocks.NONE,
+                Optional.empty(),
+                List.of()));
     }
 }

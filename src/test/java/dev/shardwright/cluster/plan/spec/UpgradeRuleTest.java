@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks before the first node is upgraded to another major version. */
 class UpgradeRuleTest {
-    private static final Index ANCIENT = new Index("ancient", 7172999, false, false, true);
+    private static final Index ANCIENT = new Index("ancient", 7172999, false, false, true, List.of());
     private static final Instant NOW = Fixtures.NOW;
 
     /** The plan for a cluster that runs 8.19.21 and whose spec has the given version. */
@@ -60,7 +60,7 @@ class UpgradeRuleTest {
     @Test
     void anUpgradeStartsWhenNothingPreventsIt() {
         assertThat(plan(Fixtures.upgradeFacts()).mayAct()).isTrue();
-        assertThat(plan(Fixtures.upgradeFacts(new Index("marked", 7172999, false, true, true)))
+        assertThat(plan(Fixtures.upgradeFacts(new Index("marked", 7172999, false, true, true, List.of())))
                         .mayAct())
                 .isTrue();
     }
@@ -215,13 +215,16 @@ class UpgradeRuleTest {
                 1000,
                 0,
                 "all");
-        assertThat(obstacle(plan(new UpgradeFacts(List.of(), room, new Deprecations.Unsupported()))))
+        assertThat(obstacle(plan(new UpgradeFacts(List.of(), room, new Deprecations.Unsupported(), Set.of()))))
                 .contains("low disk watermark: es-data-0. ", "storage.size");
     }
 
     private static UpgradeFacts reporting(Issue... issues) {
         return new UpgradeFacts(
-                List.of(ANCIENT), Fixtures.upgradeFacts().capacity(), new Deprecations.Reported(List.of(issues)));
+                List.of(ANCIENT),
+                Fixtures.upgradeFacts().capacity(),
+                new Deprecations.Reported(List.of(issues)),
+                Set.of());
     }
 
     @Test
@@ -242,7 +245,8 @@ class UpgradeRuleTest {
                 List.of(),
                 Fixtures.upgradeFacts().capacity(),
                 new Deprecations.Reported(List.of(
-                        new Issue("node_settings", Optional.empty(), "Setting [a.b] is deprecated", "Remove it"))));
+                        new Issue("node_settings", Optional.empty(), "Setting [a.b] is deprecated", "Remove it"))),
+                Set.of());
         Optional<UpgradeReading> reading = Optional.of(Fixtures.read(NOW, facts));
         assertThat(plan("9.5.3", "", reading).mayAct()).isTrue();
         assertThat(obstacle(plan("9.5.3", "config: {a: {b: 1}}\n", reading))).contains("Setting [a.b]");

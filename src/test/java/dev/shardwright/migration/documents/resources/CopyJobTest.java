@@ -43,7 +43,7 @@ class CopyJobTest {
             """)
     void podsGetOnlyTheTwoLogins(String source, String secrets) {
         PodSpec pod = new CopyJob(migration(source))
-                .of("op:1")
+                .of("op:1", Map.of())
                 .getSpec()
                 .getTemplate()
                 .getSpec();
@@ -58,11 +58,11 @@ class CopyJobTest {
     @Test
     void podsHaveTheLabelsOfTheMigrationAndARunningJobStays() {
         Migration migration = migration("{clusterRef: {name: old}}");
-        Job running = new CopyJob(migration).of("op:1");
+        Job running = new CopyJob(migration).of("op:1", Map.of());
         migration.getMetadata().setLabels(Map.of("team", "search", Labels.NAME, "shop"));
         CopyJob job = new CopyJob(migration);
 
-        assertThat(CopyJob.podOf(job.of("op:1")).getMetadata().getLabels())
+        assertThat(CopyJob.podOf(job.of("op:1", Map.of())).getMetadata().getLabels())
                 .containsEntry("team", "search")
                 .containsAllEntriesOf(job.selector());
         assertThat(job.hasTemplateOf(running)).isTrue();
@@ -72,7 +72,7 @@ class CopyJobTest {
     @ParameterizedTest
     @CsvSource({"caSecretName, ca.crt, password", "credentialsSecretName, password, tls.key"})
     void podsGetOnlyTheKeysThatTheOperatorUses(String field, String used, String other) {
-        Job job = new CopyJob(migration("{external: {url: 'https://a', " + field + ": s}}")).of("op:1");
+        Job job = new CopyJob(migration("{external: {url: 'https://a', " + field + ": s}}")).of("op:1", Map.of());
 
         assertThat(CopyJob.podOf(job)
                         .getSpec()
@@ -95,7 +95,7 @@ class CopyJobTest {
                 {metadata: {labels: {team: a, app.kubernetes.io/name: mine}}, spec: {tolerations: [{key: search}],
                   imagePullSecrets: [{name: pull}], containers: [{name: copy, resources: {limits: {cpu: 2}}}]}}"""));
 
-        Pod pod = CopyJob.podOf(job.of("op:1"));
+        Pod pod = CopyJob.podOf(job.of("op:1", Map.of()));
 
         assertThat(pod.getMetadata().getLabels()).containsEntry("team", "a").containsAllEntriesOf(job.selector());
         assertThat(pod.getSpec().getTolerations()).hasSize(1);
@@ -131,17 +131,18 @@ class CopyJobTest {
         Job ofEarlierRelease = Serialization.unmarshal("metadata: {name: move-copy}", Job.class);
 
         assertThat(plain.hasTemplateOf(ofEarlierRelease)).isFalse();
-        assertThat(new CopyJob(withTemplate("{}")).hasTemplateOf(plain.of("op:2")))
+        assertThat(new CopyJob(withTemplate("{}")).hasTemplateOf(plain.of("op:2", Map.of())))
                 .isTrue();
-        assertThat(new CopyJob(withTemplate("{spec: {nodeSelector: {c: d, a: b}}}")).hasTemplateOf(adapted.of("op:2")))
+        assertThat(new CopyJob(withTemplate("{spec: {nodeSelector: {c: d, a: b}}}"))
+                        .hasTemplateOf(adapted.of("op:2", Map.of())))
                 .isTrue();
         assertThat(adapted.hasTemplateOf(ofEarlierRelease)).isFalse();
-        assertThat(plain.hasTemplateOf(adapted.of("op:1"))).isFalse();
+        assertThat(plain.hasTemplateOf(adapted.of("op:1", Map.of()))).isFalse();
     }
 
     @Test
     void addressIsNotExpandedByKubernetes() {
-        Job job = new CopyJob(migration("{external: {url: 'http://a/$(TARGET_URL)'}}")).of("op:1");
+        Job job = new CopyJob(migration("{external: {url: 'http://a/$(TARGET_URL)'}}")).of("op:1", Map.of());
 
         assertThat(job.getSpec()
                         .getTemplate()
@@ -200,7 +201,7 @@ class CopyJobTest {
         Pod pod = Serialization.unmarshal("metadata: {name: p, namespace: ns}\nstatus: " + status, Pod.class);
 
         Optional<Message> trouble = PodTrouble.of(
-                new CopyJob(migration("{clusterRef: {name: old}}")).of("op:1"),
+                new CopyJob(migration("{clusterRef: {name: old}}")).of("op:1", Map.of()),
                 Collections.nCopies(count, pod),
                 Instant.parse("2026-01-01T12:00:00Z"));
 

@@ -81,9 +81,9 @@ class StoredRepositoryFormatsTest {
 
         assertThat(new Marks(FakeMarks.in(cluster)).restores())
                 .containsExactlyInAnyOrder(
-                        new Marks.Restored("nightly-0f3a9c1e", start, true, false, false),
-                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, false),
-                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, true));
+                        new Marks.Restored("nightly-0f3a9c1e", start, true, false, false, false),
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, false, false),
+                        new Marks.Restored("nightly-0f3a9c1e", start, false, true, true, false));
     }
 
     @ParameterizedTest

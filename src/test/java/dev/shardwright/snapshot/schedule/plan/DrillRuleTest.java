@@ -136,6 +136,7 @@ class DrillRuleTest {
                 s.repositoryRef(),
                 s.snapshotRef(),
                 null,
+                null,
                 s.indices(),
                 false,
                 s.rename(),
@@ -145,10 +146,12 @@ class DrillRuleTest {
                 s.indexSettings(),
                 List.of(),
                 s.lifecyclePolicies(),
+                null,
                 s.conflict(),
                 Verification.valueOf(verification),
                 null,
-                false));
+                false,
+                null));
         end(restore, succeeded, reason);
         scene.settled(LATER);
         assertThat(Optional.ofNullable(scene.written().lastProof()).isPresent()).isEqualTo(proof);
