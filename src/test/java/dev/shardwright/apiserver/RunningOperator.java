@@ -27,7 +27,7 @@ import dev.shardwright.snapshot.backup.LastBackupNotes;
 import dev.shardwright.snapshot.backup.SnapshotReconciler;
 import dev.shardwright.snapshot.recovery.RecoveryPauseEnd;
 import dev.shardwright.snapshot.repository.SnapshotRepositoryReconciler;
-import dev.shardwright.snapshot.restore.RestoreReconciler;
+import dev.shardwright.snapshot.restore.controller.RestoreReconciler;
 import dev.shardwright.snapshot.schedule.SnapshotScheduleReconciler;
 import dev.shardwright.user.ElasticUserReconciler;
 import io.fabric8.kubernetes.api.model.Event;

@@ -25,7 +25,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.shardwright.api.snapshot.BackupReason;
-import dev.shardwright.api.snapshot.Restore;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -327,16 +326,30 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(
                             "dev.shardwright.cli..", "dev.shardwright.base..", "dev.shardwright.api..")));
 
+    /** The plain restore and the steps that all three workflows share. */
+    private static final DescribedPredicate<JavaClass> PLAIN_RESTORE =
+            resideInAnyPackage("dev.shardwright.snapshot.restore", "dev.shardwright.snapshot.restore.plan..");
+
     @ArchTest
-    static final ArchRule onlyThePolicyAsksWhatARestoreIsFor = noClasses()
-            .that()
-            .resideInAPackage("dev.shardwright.snapshot.restore..")
-            .and()
-            .doNotHaveSimpleName("RestorePolicy")
-            .and()
-            .doNotHaveSimpleName("RestoreUse")
+    static final ArchRule thePlainRestoreKnowsNoOtherWorkflow = noClasses()
+            .that(PLAIN_RESTORE)
             .should()
-            .callMethod(Restore.class, "purpose");
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.shardwright.snapshot.restore.controller",
+                    "dev.shardwright.snapshot.restore.replacing",
+                    "dev.shardwright.snapshot.recovery..",
+                    "dev.shardwright.cluster.recovery..");
+
+    @ArchTest
+    static final ArchRule noWorkflowAsksWhatARestoreIsFor = noClasses()
+            .that(PLAIN_RESTORE.or(resideInAnyPackage(
+                    "dev.shardwright.snapshot.restore.replacing", "dev.shardwright.snapshot.recovery..")))
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe("tells the purpose", access -> access.getTarget()
+                    .getFullName()
+                    .matches(".*[.](Restore[.](purpose|onlyRecordsDrill)"
+                            + "|TestCopies[.]areMadeBy|AttemptKind[.]of)[(].*")));
 
     /** It creates Snapshot resources before an upgrade, as a user does. */
     @ArchTest

@@ -235,6 +235,8 @@ class RestoredStreamAgeTest {
                 Map.of(),
                 List.of(),
                 null,
+                null,
+                null,
                 null);
         Restore restore = Serialization.unmarshal("metadata: {name: back, namespace: ns}\nspec: {}", Restore.class);
         restore.setStatus(RestoreStatus.none().toBuilder()

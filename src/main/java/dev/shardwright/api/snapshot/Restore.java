@@ -1,7 +1,6 @@
 package dev.shardwright.api.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
-import dev.shardwright.api.StandbyStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -54,19 +53,6 @@ public class Restore extends CustomResource<RestoreSpec, RestoreStatus> implemen
 
     /** Annotation on the first attempt of a promotion: the refresh that has restored the same with success. */
     public static final String CONTINUES = "shardwright.dev/continues";
-
-    /** Whether it restores over the copy that a standby has, as a refresh or for the promotion. */
-    public boolean belongsToStandby() {
-        return purpose() == RestorePurpose.RECOVERY
-                && getMetadata().getAnnotations().containsKey(STANDBY);
-    }
-
-    /** Whether its cluster stays a standby after it. */
-    public boolean refreshesStandby() {
-        return belongsToStandby()
-                && StandbyStatus.Stage.Following.name()
-                        .equals(getMetadata().getAnnotations().get(STANDBY));
-    }
 
     /** Whether the recovery of a temporary cluster does its work. The schedule then writes its status. */
     public boolean onlyRecordsDrill() {

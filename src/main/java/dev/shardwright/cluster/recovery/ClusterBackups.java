@@ -20,6 +20,7 @@ import dev.shardwright.base.kubernetes.errors.Rejection;
 import dev.shardwright.cluster.observation.ElasticsearchFacts.Known;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
+import dev.shardwright.cluster.recovery.plan.AttemptKind;
 import dev.shardwright.cluster.recovery.plan.BackupAdvice;
 import dev.shardwright.cluster.recovery.plan.ClusterRecoveryPoint;
 import dev.shardwright.cluster.recovery.plan.OverdueStandby;
@@ -72,7 +73,11 @@ public record ClusterBackups(
         boolean isPrepared = cluster.getSpec().restoreFrom() == null
                 || (result.hasSettledNodes() && !result.credentials().license().isPending());
         RecoveryRule rule = new RecoveryRule(
-                cluster, isPrepared ? uuid : Optional.empty(), repositories, recoveries.apply(cluster));
+                cluster,
+                isPrepared ? uuid : Optional.empty(),
+                repositories,
+                recoveries.apply(cluster),
+                AttemptKind.NEW_CLUSTER);
         Step step = act(result, StandbyRule.orElse(rule, result.seen().claims(), withoutPrimary(result), result.now()));
         Optional<Problem> problem = step.isBlocked()
                 ? Optional.of(new Problem(

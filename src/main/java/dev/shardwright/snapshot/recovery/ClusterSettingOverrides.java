@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.data.DataApi;
-import dev.shardwright.base.util.ShortText;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ public record ClusterSettingOverrides(TargetCluster cluster) {
         persistent().forEach((key, value) -> RecoveryPause.value(key)
                 .or(() -> key.equals(RecoveryRate.SETTING) ? rate : Optional.empty())
                 .filter(paused -> !paused.equals(value))
-                .ifPresent(paused -> lines.add(line(key, value, "only during the recovery"))));
+                .ifPresent(paused -> lines.add(RecoveryRecord.line(key, value, "only during the recovery"))));
         return lines;
     }
 
@@ -48,7 +48,8 @@ public record ClusterSettingOverrides(TargetCluster cluster) {
             }
             cluster.require(api -> api.resetPersistentSettings(found.keySet()));
             // Elasticsearch no longer knows whether the value of an archived setting is a secret.
-            found.forEach((key, value) -> lines.add(line(key, key.startsWith("archived.") ? "..." : value, "removed")));
+            found.forEach((key, value) ->
+                    lines.add(RecoveryRecord.line(key, key.startsWith("archived.") ? "..." : value, "removed")));
         }
     }
 
@@ -56,17 +57,12 @@ public record ClusterSettingOverrides(TargetCluster cluster) {
     public List<String> removeAddresses() {
         List<String> lines = persistent().keySet().stream()
                 .filter(key -> Isolation.REMOVED.stream().anyMatch(key::startsWith))
-                .map(key -> line(key, "...", "removed from this copy"))
+                .map(key -> RecoveryRecord.line(key, "...", "removed from this copy"))
                 .toList();
         // Elasticsearch does not show all of them.
         cluster.require(api -> api.resetPersistentSettings(
                 Isolation.REMOVED.stream().map(prefix -> prefix + "*").collect(Collectors.toSet())));
         return lines;
-    }
-
-    /** An entry of status.overridden. */
-    public static String line(String key, String value, String how) {
-        return ShortText.of(key + ": " + value, 200) + " (" + how + ")";
     }
 
     private Map<String, String> persistent() {

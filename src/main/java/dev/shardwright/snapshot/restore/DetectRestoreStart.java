@@ -8,10 +8,8 @@ import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
-import dev.shardwright.snapshot.restore.plan.record.RestoreStart;
 import dev.shardwright.snapshot.verification.Mount;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,21 +25,49 @@ import java.util.TreeMap;
  * @param inTheWay the indices that existed before and may be overwritten
  * @param keys the settings that are changed during the restore
  */
-record DetectRestoreStart(
+public record DetectRestoreStart(
         String repository, String snapshot, Set<String> targets, Map<String, Identity> inTheWay, Set<String> keys) {
-    DetectRestoreStart {
-        targets = Set.copyOf(targets);
-        inTheWay = Collections.unmodifiableMap(new TreeMap<>(inTheWay));
-        keys = Set.copyOf(keys);
+    /**
+     * Whether a restore has started. This is found out from the indices in the cluster, and not from the requests that were
+     * sent.
+     */
+    public sealed interface RestoreStart {
+        /**
+         * None of the indices of the restore exists.
+         *
+         * @param open the indices that will be overwritten and are still open
+         */
+        record NotStarted(Map<String, Identity> open) implements RestoreStart {}
+
+        /**
+         * The indices of the restore exist, and were restored from this snapshot.
+         *
+         * @param made the indices, by name
+         */
+        record Started(Map<String, RestoredIndex> made) implements RestoreStart {}
+
+        /**
+         * Another index has one of the names.
+         *
+         * @param index the name of this index
+         */
+        record NameTaken(String index) implements RestoreStart {}
+
+        /**
+         * An index with one of the names was restored, but it is no longer known from which snapshot.
+         *
+         * @param index the name of this index
+         */
+        record UnknownOrigin(String index) implements RestoreStart {}
     }
 
     /**
      * Reads the indices and their shards, and decides whether this restore has created them.
      *
-     * @param isRecovery a recovery lifts a metadata block later. Other Restores do only for an index that they
-     *     overwrite, and otherwise wait for a user
+     * @param hasNoClients whether no client can create an index, or lift a metadata block. The caller then lifts it
+     *     later. Otherwise the Restore waits for a user, unless it overwrites that index
      */
-    RestoreStart detect(TargetCluster cluster, boolean isRecovery) {
+    public RestoreStart detect(TargetCluster cluster, boolean hasNoClients) {
         List<IndexDetails> there = new RestoredIndices(cluster).read(targets);
         List<String> open = there.stream()
                 .filter(IndexDetails::open)
@@ -51,19 +77,19 @@ record DetectRestoreStart(
             return evaluate(there, Set.of());
         }
         List<String> reporting = there.stream()
-                .filter(i -> i.open() && !(hidesRecoveries(i) && (isRecovery || !isNew(i))))
+                .filter(i -> i.open() && !(hidesRecoveries(i) && (hasNoClients || !isNew(i))))
                 .map(IndexDetails::name)
                 .toList();
         Set<String> restored = restored(
                 cluster.require(api -> api.shardStates(open)),
                 reporting.isEmpty()
                         ? List.of()
-                        : TargetCluster.accepted(RestoreProgressReader.recoveries(cluster, reporting)));
+                        : TargetCluster.accepted(RestoredShards.recoveries(cluster, reporting)));
         if (open.size() == targets.size()) {
             // The shards of a mounted index show the snapshot from which it was mounted, and not this one. A block can
             // hide it.
             // Without clients, one index speaks for those whose node has left.
-            boolean areAllOurs = isRecovery && !restored.isEmpty();
+            boolean areAllOurs = hasNoClients && !restored.isEmpty();
             there.stream()
                     .filter(i -> areAllOurs || Mount.of(i).isPresent() || hidesRecoveries(i))
                     .forEach(i -> restored.add(i.name()));

@@ -3,7 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.base.elasticsearch.settings.Holder;
@@ -11,9 +11,7 @@ import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
-import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.snapshot.TestCopies;
-import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.List;
@@ -23,32 +21,15 @@ import java.util.function.BiConsumer;
 /**
  * Sets index settings back if a Restore is deleted before it has finished. The finalizer is kept until then. Restored
  * indices are kept, except {@link TestCopies}.
+ *
+ * @param leftBehind called with a message about changes that remain in the cluster
  */
-final class RestoreDeletion implements Workflow<RestoreStatus> {
-    private final WorkflowRun<Restore, RestoreStatus> run;
-    private final RestoreReferences references;
-    private final TargetClusters clusters;
-    private final BiConsumer<Restore, String> leftBehind;
-
-    /**
-     * Creates the workflow for a Restore that is being deleted.
-     *
-     * @param leftBehind called with a message about changes that remain in the cluster
-     */
-    RestoreDeletion(
-            WorkflowRun<Restore, RestoreStatus> run,
-            RestoreReferences references,
-            TargetClusters clusters,
-            BiConsumer<Restore, String> leftBehind) {
-        this.run = run;
-        this.references = references;
-        this.clusters = clusters;
-        this.leftBehind = leftBehind;
-    }
-
+public record RestoreDeletion(RestoreWorkflow workflow, BiConsumer<Restore, String> leftBehind)
+        implements Workflow<RestoreStatus> {
     @Override
     public void run() {
-        Restore restore = run.resource();
+        RestoreRun at = workflow.at;
+        Restore restore = at.restore();
         if (!restore.runs()) {
             return;
         }
@@ -60,24 +41,29 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
                             + " settings, and indices that should be overwritten may be closed");
             return;
         }
-        RestoreRun at = RestoreRun.of(run, references, clusters, record.get().place());
-        at.policy().unfinished(record.get()).ifPresent(changes -> {
-            if (Labels.isTrue(restore, Labels.FORCE_DELETE) || references.isClusterGone(restore, at.place())) {
+        workflow.unfinished(record.get()).ifPresent(changes -> {
+            if (Labels.isTrue(restore, Labels.FORCE_DELETE) || isClusterGone(at)) {
                 leftBehind.accept(restore, changes);
                 reportHolds(at, record.get());
             } else {
-                at.policy().finish(at, record.get(), false);
-                List<ReplacedIndex> replaced = run.resource().getStatus().replaced();
+                workflow.setBack(record.get(), false);
+                List<ReplacedIndex> replaced = at.status().replaced();
                 if (!replaced.isEmpty()) {
                     leftBehind.accept(restore, at.commands().describe(replaced).text());
                 }
-                RestoreStatus.Lifecycles left = run.resource().getStatus().lifecycles();
+                RestoreStatus.Lifecycles left = at.status().lifecycles();
                 if (left != null) {
                     leftBehind.accept(
                             restore, left.message() + (left.resume() == null ? "" : ". To resume: " + left.resume()));
                 }
             }
         });
+    }
+
+    /** Whether the cluster was deleted. A cluster that does not answer is not deleted. */
+    private static boolean isClusterGone(RestoreRun at) {
+        return at.link(at.place()) instanceof LinkState.Unusable
+                && at.references().kubernetes().isClusterDeleted(at.restore(), at.place());
     }
 
     /** An ElasticCluster releases the holds of a deleted Restore. In an external cluster, only a user can. */
@@ -99,6 +85,6 @@ final class RestoreDeletion implements Workflow<RestoreStatus> {
 
     @Override
     public RestoreStatus waiting(WaitingException why) {
-        return new RestoreStatusFactory(run.resource(), run.now()).leaving(why.explanation());
+        return workflow.at.report(Optional.empty()).leaving(why.explanation());
     }
 }

@@ -18,6 +18,7 @@ import dev.shardwright.base.kubernetes.errors.Unreadable;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.repository.Evidence;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.repository.plan.Registration;
 import dev.shardwright.snapshot.restore.plan.preflight.Comparison;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -34,8 +35,7 @@ import java.util.stream.Stream;
  * Tells the repository what a restore has shown about its snapshot: that data is unreadable, or that it was read.
  * Drills, proofs and the Restores of users count alike.
  */
-record RestoreEvidence(RestoreRun at, RestoreRecord record) {
-
+public record RestoreEvidence(RestoreRun at, RestoreRecord record) {
     /**
      * Records a refusal of the restore as evidence if it is about reading the snapshot. Elasticsearch reads the
      * metadata of each index before it starts. Most other refusals are about the request.
@@ -51,25 +51,24 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
             }
         } else if (isOfReading(why)) {
             unreadable(origin, indices, ErrorText.of(why));
-            RestorePolicy policy = at.policy();
             throw new FailedException(
                     RestoreReason.RestoreFailed,
                     origin.explain("nothing was restored: " + ErrorText.of(why))
-                            + (policy.isIsolated() || policy.isAttempt()
+                            + (at.terms().isIsolated()
                                     ? ""
-                                    : ". To try again, create a new Restore"));
+                                    : at.terms().advising(". To try again, create a new Restore")));
         }
     }
 
-    /** Records a refusal that is about reading these indices, when a recovery goes on without them. */
-    void refusedPart(ErrorResponse why, Set<String> indices) {
+    /** Records a refusal that is about reading these indices, when the restore goes on without them. */
+    public void refusedPart(ErrorResponse why, Set<String> indices) {
         if (isOfReading(why)) {
             unreadable(OriginRule.ofRefusal(why), indices, ErrorText.of(why));
         }
     }
 
     /** Records a refusal that is about reading these indices, while the status does not name the snapshot yet. */
-    void refusedPart(ErrorResponse why, SnapshotInfo snapshot, Set<String> indices) {
+    public void refusedPart(ErrorResponse why, SnapshotInfo snapshot, Set<String> indices) {
         if (isOfReading(why)) {
             unreadable(OriginRule.ofRefusal(why), snapshot, indices, ErrorText.of(why));
         }
@@ -86,8 +85,8 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
      *
      * @param indices their new names
      */
-    void unreadable(ErrorOrigin origin, Set<String> indices, String cause) {
-        RestoreStatus status = at.restore().getStatus();
+    public void unreadable(ErrorOrigin origin, Set<String> indices, String cause) {
+        RestoreStatus status = at.status();
         DoubtRule.Source source = new DoubtRule.Source(
                 record.place().snapshot(),
                 Timestamps.parse(status.snapshotTime()).orElse(at.run().now()),
@@ -96,14 +95,13 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
     }
 
     /** Records that these indices could not be read, while the status does not name the snapshot yet. */
-    void unreadable(ErrorOrigin origin, SnapshotInfo snapshot, Set<String> indices, String cause) {
+    public void unreadable(ErrorOrigin origin, SnapshotInfo snapshot, Set<String> indices, String cause) {
         add(origin, SnapshotMetadata.source(snapshot, at.run().now()), new TreeSet<>(indices), cause);
     }
 
     private void add(ErrorOrigin origin, DoubtRule.Source source, Set<String> indices, String cause) {
         Optional<Evidence> evidence = origin.mayBeOfFiles() ? evidence() : Optional.empty();
-        // The retention of the first site does not know what a standby reads.
-        if (evidence.isEmpty() || (at.restore().belongsToStandby() && isDeleted())) {
+        if (evidence.isEmpty() || (at.terms().mayLoseSnapshot() && isDeleted())) {
             return;
         }
         DoubtRule.Damage error = new DoubtRule.Damage(
@@ -122,16 +120,22 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
      * Records the result of the comparison of documents. A mismatch counts against the snapshot only if nothing else
      * explains it: applications can have changed an index that has its original name, and the cluster of
      * spec.compareWith can have newer documents.
+     *
+     * @param compared empty if the documents were not compared
+     * @param isWhole false if the restore has left out a part of what its spec selects
      */
-    void compared(Comparison comparison) {
+    public void compared(Optional<Comparison> compared, boolean isWhole) {
+        if (compared.stream().allMatch(Comparison::agrees)) {
+            read(isWhole);
+            return;
+        }
+        Comparison comparison = compared.orElseThrow();
         RestoreSpec spec = at.spec();
         Set<String> differing = Stream.concat(comparison.counts().stream(), comparison.samples().differ().stream())
                 .map(Mismatch::index)
                 .collect(Collectors.toSet());
-        boolean isUntouched = spec.rename() != null || at.policy().isIsolated();
-        if (comparison.agrees()) {
-            read();
-        } else if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {
+        boolean isUntouched = spec.rename() != null || at.terms().isIsolated();
+        if (!differing.isEmpty() && spec.compareWith() == null && isUntouched) {
             unreadable(ErrorOrigin.REPOSITORY, differing, comparison.describe());
         }
     }
@@ -140,18 +144,15 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
      * Records that the files of the restored indices could be read. Overwritten indices do not count, because
      * Elasticsearch reuses the files that they already have.
      */
-    void read() {
-        // Except in a standby, a recovery overwrites only new indices, which have none of the saved files.
-        Set<String> kept = record.recovery().isPresent() && !at.restore().belongsToStandby()
-                ? Set.of()
-                : record.inTheWay().keySet();
+    private void read(boolean isWhole) {
+        Set<String> kept = record.inTheWay().keySet();
         Set<String> indices = namesInSnapshot(target -> !kept.contains(target));
         indices.removeAll(record.missing().keySet());
         boolean selectsAll = Features.selectsAllIndices(at.spec())
                 && kept.isEmpty()
-                && record.leftOut().isEmpty()
+                && isWhole
                 && record.missing().isEmpty();
-        Instant start = Timestamps.parse(at.restore().getStatus().startedAt()).orElse(Instant.MIN);
+        Instant start = Timestamps.parse(at.status().startedAt()).orElse(Instant.MIN);
         evidence()
                 .ifPresent(evidence -> evidence.add(() -> at.cluster()
                         .require(api -> api.snapshot(
@@ -161,7 +162,7 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
                                 SnapshotMetadata.source(info, Instant.MIN),
                                 indices,
                                 selectsAll
-                                        || (record.leftOut().isEmpty()
+                                        || (isWhole
                                                 && info.indices().stream()
                                                         .allMatch(index -> indices.contains(index)
                                                                 || info.featureIndices()
@@ -189,7 +190,7 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
         return at.references()
                 .repository(at.restore())
                 .or(this::recordedRepository)
-                .map(used -> new Evidence(at.references().repositoryStatuses(), used, origin));
+                .map(used -> new Evidence(RepositoryStatuses.of(at.references().kubernetes()), used, origin));
     }
 
     /**
@@ -198,7 +199,7 @@ record RestoreEvidence(RestoreRun at, RestoreRecord record) {
      */
     private Optional<SnapshotRepository> recordedRepository() {
         String namespace = at.restore().getMetadata().getNamespace();
-        return at.references().repositoryStatuses().list(namespace).stream()
+        return RepositoryStatuses.of(at.references().kubernetes()).list(namespace).stream()
                 .filter(repository -> Unreadable.in(repository).isEmpty()
                         && repository.getSpec().sharesClusterWith(record.place())
                         && Registration.name(repository).equals(record.place().repository()))

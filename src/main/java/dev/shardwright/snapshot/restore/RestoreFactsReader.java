@@ -30,7 +30,7 @@ public final class RestoreFactsReader {
 
     private RestoreFactsReader() {}
 
-    static RestoreFacts read(TargetCluster cluster, SnapshotLocation place, Set<String> mounted) {
+    public static RestoreFacts read(TargetCluster cluster, SnapshotLocation place, Set<String> mounted) {
         Optional<SnapshotInfo> snapshot = cluster.require(api -> api.snapshot(place.repository(), place.snapshot()));
         StoredSize size = snapshot.isPresent() ? size(cluster, place, snapshot.get()) : StoredSize.UNKNOWN;
         ServerIdentity server = cluster.ask(DataApi::identity);
@@ -50,7 +50,7 @@ public final class RestoreFactsReader {
     }
 
     /** The indices, data streams and aliases of the cluster. It does not read the repository. */
-    static RestoreFacts ofCluster(TargetCluster cluster) {
+    public static RestoreFacts ofCluster(TargetCluster cluster) {
         IndexList indices = cluster.require(DataApi::listIndices);
         return new RestoreFacts(
                 Optional.empty(),

@@ -6,17 +6,15 @@ import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
-import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.snapshot.restore.plan.MarkedChangesRule;
 import dev.shardwright.snapshot.restore.plan.RepeatRule;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
-import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
+import dev.shardwright.snapshot.restore.plan.RestoreTerms;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
@@ -31,21 +29,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads what the cluster shows about earlier runs of a Restore. */
-final class RestoreHistory {
+record RestoreHistory(RestoreRun at) {
     /** The most characters of the packed marks in a status. An object in etcd can have 1.5 MiB. */
     private static final int MOST_PACKED = 1_400_000;
 
     private static final int MOST_UNPACKED = 4_000_000;
-
-    private RestoreHistory() {}
 
     /**
      * Reads the signs of an earlier run, and returns the rule that decides whether the Restore may run now.
      *
      * @param record what the Restore would do now
      */
-    static RepeatRule read(Restore restore, TargetCluster cluster, RestoreRecord record, RestoreFacts facts) {
-        RestoreSpec spec = restore.getSpec();
+    RepeatRule read(RestoreRecord record, RestoreFacts facts) {
+        RestoreSpec spec = at.spec();
         Set<String> targets = Set.copyOf(record.targets().values());
         boolean isHarmless = !targets.isEmpty()
                 && record.replacement().isEmpty()
@@ -53,21 +49,15 @@ final class RestoreHistory {
                 && spec.featureStates().stream().allMatch("none"::equals)
                 && facts.indices().stream().noneMatch(index -> targets.contains(index.name()))
                 && facts.unreadable().stream().noneMatch(index -> targets.contains(index.name()));
-        boolean isMarked = RestoreMark.isNeeded(restore);
-        Map<String, String> marks = isMarked ? new Marks(cluster).all() : Map.of();
-
-        RepeatRule rule = new RepeatRule(
-                restore,
+        RestoreTerms terms = at.terms();
+        return new RepeatRule(
+                at.restore(),
+                terms,
                 record.place(),
-                marks,
+                terms.isMarked() ? new Marks(at.cluster()).all() : Map.of(),
                 isHarmless,
-                isMarked && !restore.belongsToStandby() ? restoredBefore(cluster, record) : Optional.empty(),
+                terms.isMarked() && !terms.hasNothingToLose() ? restoredBefore(record) : Optional.empty(),
                 MarkedChangesRule.of(spec, record, facts));
-        if (RestorePolicy.of(restore).request(restore, record).globalState()
-                && rule.refusal().isEmpty()) {
-            requireRoom(marks);
-        }
-        return rule;
     }
 
     /**
@@ -76,16 +66,15 @@ final class RestoreHistory {
      *
      * @throws WaitingException if a recovery may still bring the mark back
      */
-    static Optional<RestoreStatus> withoutSnapshot(
-            WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters) {
-        Restore restore = run.resource();
-        if (restore.getStatus() == null || restore.getSpec().dryRun() || !RestoreMark.isNeeded(restore)) {
+    Optional<RestoreStatus> withoutSnapshot() {
+        Restore restore = at.restore();
+        if (restore.getStatus() == null || at.spec().dryRun() || !at.terms().isMarked()) {
             return Optional.empty();
         }
         Optional<WaitingException> recovery = Optional.empty();
-        for (SnapshotLocation place : new RestorePrerequisites(restore, references).placesWithoutSnapshot()) {
+        for (SnapshotLocation place : new RestorePrerequisites(restore, at.references()).placesWithoutSnapshot()) {
             try {
-                TargetCluster cluster = clusters.at(() -> references.cluster(restore, place), run::check);
+                TargetCluster cluster = at.cluster(() -> at.link(place));
                 Map<String, String> marks = new Marks(cluster).all();
                 Optional<RestoreMark> mark =
                         RestoreMark.of(restore, marks).content().known();
@@ -93,6 +82,7 @@ final class RestoreHistory {
                     SnapshotLocation marked = place.with(Mark.line(mark.get().snapshot()));
                     return new RepeatRule(
                                     restore,
+                                    at.terms(),
                                     marked,
                                     marks,
                                     false,
@@ -100,7 +90,7 @@ final class RestoreHistory {
                                     MarkedChangesRule.withoutSnapshot(
                                             restore.getSpec(), cluster.ask(DataApi::dataStreams)))
                             .refusal()
-                            .map(new RestoreStatusFactory(restore, marked, run.now())::notRepeated);
+                            .map(at.report(Optional.of(marked))::notRepeated);
                 }
             } catch (WaitingException e) {
                 // This may not be the cluster of the Restore, so its problems do not replace the missing Snapshot.
@@ -116,10 +106,10 @@ final class RestoreHistory {
     }
 
     /**
-     * Waits if the marks of the cluster are too large for the status. A restore of the global state removes all marks,
-     * so the status must keep them meanwhile.
+     * The record with the marks of the cluster, for a restore of the global state, which removes them. Waits if they are
+     * too large for the status.
      */
-    private static void requireRoom(Map<String, String> marks) {
+    static RestoreRecord keeping(Map<String, String> marks, RestoreRecord record) {
         if (marks.values().stream().mapToLong(String::length).sum() > MOST_UNPACKED
                 || PackedJson.pack(marks).length() > MOST_PACKED) {
             String largest = Collections.max(marks.keySet(), Comparator.comparingInt(name -> marks.get(name)
@@ -129,20 +119,21 @@ final class RestoreHistory {
                     "the marks of the cluster are too large to be kept during a restore of the global state. If no Restore or"
                             + " Migration needs the largest one any more: " + Mark.deletion(largest));
         }
+        return record.withMarks(marks);
     }
 
     /**
      * An index to overwrite whose shards already come from this snapshot. Elasticsearch reports that only until a shard
      * moves or its node restarts, and not for an index with a metadata block.
      */
-    private static Optional<String> restoredBefore(TargetCluster cluster, RestoreRecord record) {
+    private Optional<String> restoredBefore(RestoreRecord record) {
         List<String> reporting = record.closing().stream()
                 .filter(index -> !record.keptBlocks(index).contains(RestoredIndices.METADATA))
                 .toList();
         if (reporting.isEmpty()) {
             return Optional.empty();
         }
-        return TargetCluster.accepted(RestoreProgressReader.recoveries(cluster, reporting)).stream()
+        return TargetCluster.accepted(RestoredShards.recoveries(at.cluster(), reporting)).stream()
                 .filter(shard -> shard.source()
                         .filter(source ->
                                 source.snapshot().equals(record.place().snapshot()))
@@ -152,20 +143,19 @@ final class RestoreHistory {
     }
 
     /** The workflow for a Restore that has finished. It writes the mark that an earlier version did not write. */
-    static Workflow<RestoreStatus> finished(
-            WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters) {
-        Restore restore = run.resource();
-        RestoreStatus status = restore.getStatus();
-        Runnable mark = () -> references
-                .repository(restore)
+    Workflow<RestoreStatus> finished() {
+        RestoreStatus status = at.status();
+        Runnable mark = () -> at.references()
+                .repository(at.restore())
                 .map(repository -> SnapshotLocation.of(repository.getSpec(), status.repository(), status.snapshot()))
                 .filter(place -> place.clusterName().equals(status.cluster()))
-                .ifPresent(place -> new RestoreMarkWriter(
-                                clusters.at(() -> references.cluster(restore, place), run::check))
-                        .write(restore, RestoreMark.ended(restore.getSpec(), status)));
+                .ifPresent(place -> {
+                    at.choose(place);
+                    at.mark(RestoreMark.ended(at.spec(), status));
+                });
         return new FinishedWorkflow<>(
-                run,
-                new RestoreStatusFactory(restore, run.now())::finished,
-                status.startedAt() != null && RestoreMark.isNeeded(restore) ? Optional.of(mark) : Optional.empty());
+                at.run(),
+                at.report(Optional.empty())::finished,
+                status.startedAt() != null && at.terms().isMarked() ? Optional.of(mark) : Optional.empty());
     }
 }

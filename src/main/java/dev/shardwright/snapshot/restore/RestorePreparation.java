@@ -1,22 +1,20 @@
 package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.snapshot.Doubt;
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
-import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.SnapshotRepository;
-import dev.shardwright.base.connection.TargetCluster;
-import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.integrity.SnapshotTrust;
+import dev.shardwright.base.kubernetes.DecisionLog;
 import dev.shardwright.base.kubernetes.Timestamps;
+import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.NotKnownYetException;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.snapshot.SnapshotMetadata;
 import dev.shardwright.snapshot.catalog.SnapshotCatalog;
 import dev.shardwright.snapshot.repository.DoubtMarks;
@@ -27,19 +25,26 @@ import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSpecCheck;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.restore.plan.select.LatestChoiceRule;
 import dev.shardwright.snapshot.restore.plan.select.WantedPart;
 import dev.shardwright.snapshot.steps.SnapshotCatalogReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The steps before a restore changes anything: it chooses the snapshot, and checks whether it can be restored. */
-record RestorePreparation(
-        WorkflowRun<Restore, RestoreStatus> run, RestoreReferences references, TargetClusters clusters) {
+/**
+ * The steps before a restore changes anything: it chooses the snapshot, and checks whether it can be restored.
+ *
+ * @param request gives the request that would start the restore
+ */
+record RestorePreparation(RestoreRun at, Function<RestoreRecord, NewRestore> request) {
     /** Another snapshot may not have these obstacles. */
     private static final Set<RestoreReason> OF_THE_SNAPSHOT = Set.of(
             RestoreReason.SnapshotMissing,
@@ -49,91 +54,90 @@ record RestorePreparation(
             RestoreReason.SnapshotNotGood);
 
     /** Checks whether the restore can be done, and records what it will do. */
-    void check() {
-        Optional<RepeatRule.Refusal> orphan = RepeatRule.withoutOwner(run.resource());
-        if (orphan.isPresent()) {
-            run.write(new RestoreStatusFactory(run.resource(), run.now()).notRepeated(orphan.get()));
-            return;
-        }
-        Optional<RestoreStatus> earlier = references
-                .refreshOf(run.resource())
-                .flatMap(this::continuing)
-                .or(() -> RestoreHistory.withoutSnapshot(run, references, clusters));
+    void check(Supplier<PreflightCheck.Result> plan) {
+        Optional<RestoreStatus> earlier = RepeatRule.withoutOwner(at.restore())
+                .map(at.report(Optional.empty())::notRepeated)
+                .or(new RestoreHistory(at)::withoutSnapshot);
         if (earlier.isPresent()) {
-            run.write(earlier.get());
+            at.run().write(earlier.get());
             return;
         }
         try {
-            RestorePrerequisites prerequisites = new RestorePrerequisites(run.resource(), references);
-            SnapshotLocation named = prerequisites.place();
+            RestorePrerequisites prerequisites = new RestorePrerequisites(at.restore(), at.references());
+            at.choose(prerequisites.place(at::link));
             checkSpec();
-            Optional<Choice> latest = latest(named);
-            SnapshotLocation place = latest.isPresent()
-                    ? named.with(latest.get().snapshot().name())
-                    : prerequisites.withStoredName(named, cluster(named));
-            if (run.resource().getStatus() == null || run.resource().getStatus().step() != Step.Checking) {
-                run.write(report(place).checking());
+            Optional<Choice> latest = latest();
+            at.choose(
+                    latest.isPresent()
+                            ? at.place().with(latest.get().snapshot().name())
+                            : prerequisites.withStoredName(at.place(), at.cluster()));
+            if (at.status().step() != Step.Checking) {
+                at.run().write(at.report().checking());
             }
-            RestoreRun.Checked prepared = policy().prepare(RestoreRun.of(run, references, clusters, place));
-            RestoreFacts facts = prepared.facts();
-            PreflightCheck.Result result = withHint(withTrust(prepared.result(), facts));
-            RestoreStatus checked =
-                    spec().dryRun() ? report(place).checked(result, true) : unlessRepeated(result, facts);
-            run.write(checked.toBuilder()
-                    .snapshotTime(facts.snapshot()
-                            .flatMap(SnapshotInfo::start)
-                            .map(Timestamps::text)
-                            .orElse(null))
-                    .snapshotSelection(facts.snapshot()
-                            .map(info -> info.metadata().get(SnapshotMetadata.SELECTION))
-                            .orElse(null))
-                    .choice(latest.flatMap(choice -> choice.snapshot().note()).orElse(null))
-                    .candidates(latest.map(Choice::candidates).orElse(List.of()))
-                    .fuller(latest.flatMap(choice -> choice.snapshot().fuller())
-                            .map(found -> new RestoreStatus.Fuller(found.fullest(), found.message()))
-                            .orElse(null))
-                    .build());
-            RestoreLog.choice(run.resource(), place, references.repository(run.resource()));
+            PreflightCheck.Result result = withHint(withTrust(plan.get()));
+            RestoreFacts facts = result.facts();
+            RestoreStatus checked = at.spec().dryRun() ? at.report().checked(result) : unlessRepeated(result);
+            at.run()
+                    .write(checked.toBuilder()
+                            .snapshotTime(facts.snapshot()
+                                    .flatMap(SnapshotInfo::start)
+                                    .map(Timestamps::text)
+                                    .orElse(null))
+                            .snapshotSelection(facts.snapshot()
+                                    .map(info -> info.metadata().get(SnapshotMetadata.SELECTION))
+                                    .orElse(null))
+                            .choice(latest.flatMap(choice -> choice.snapshot().note())
+                                    .orElse(null))
+                            .candidates(latest.map(Choice::candidates).orElse(List.of()))
+                            .fuller(latest.flatMap(choice -> choice.snapshot().fuller())
+                                    .map(found -> new RestoreStatus.Fuller(found.fullest(), found.message()))
+                                    .orElse(null))
+                            .build());
+            logChoice();
         } catch (FailedException e) {
-            run.write(new RestoreStatusFactory(run.resource(), run.now()).refused(null, e.reason(), e.explanation()));
+            at.run().write(at.report(Optional.empty()).refused(null, e.reason(), e.explanation()));
         }
     }
 
-    /** The status of a promotion that need not restore again what this refresh has restored; empty if it must. */
-    private Optional<RestoreStatus> continuing(Restore refresh) {
-        Optional<RestoreStatus> status = RestoreRecord.of(refresh.getStatus())
-                .filter(record -> references.isAwaited(run.resource())
-                        && new StandbyCopy(RestoreRun.of(run, references, clusters, record.place()))
-                                .isUnchangedSince(refresh, record))
-                .map(record -> report(record.place()).continuing(refresh.getStatus()));
-        RestoreLog.continued(refresh, status.isPresent());
-        return status;
+    /** The line follows the write of the status, so it is not repeated. */
+    private void logChoice() {
+        String time = at.status().snapshotTime();
+        Optional<String> end = Conditions.find(at.restore(), RestoreStatusFactory.SUCCEEDED)
+                .filter(result -> at.restore().hasFinished())
+                .map(result -> "Nothing is restored (" + result.getReason() + ")");
+        DecisionLog.write(
+                "chose " + at.place().describe() + (time == null ? "" : " (" + time + ")"),
+                Stream.of(at.terms().whyThisSnapshot(), at.status().choice(), end.orElse(null))
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.joining(". ")));
     }
 
     /** The status after the check, which depends on whether this Restore has run before. */
-    private RestoreStatus unlessRepeated(PreflightCheck.Result result, RestoreFacts facts) {
+    private RestoreStatus unlessRepeated(PreflightCheck.Result result) {
         RestoreRecord record = result.record();
-        RepeatRule rule = RestoreHistory.read(run.resource(), cluster(record.place()), record, facts);
+        RepeatRule rule = new RestoreHistory(at).read(record, result.facts());
+        if (rule.refusal().isPresent()) {
+            return at.report().notRepeated(rule.refusal().get());
+        }
         RestoreRecord next =
-                policy().request(run.resource(), record).globalState() ? record.withMarks(rule.marks()) : record;
-        return rule.refusal().map(report(record.place())::notRepeated).orElseGet(() -> report(record.place())
-                .checked(new PreflightCheck.Result(result.preflight(), result.obstacles(), next), false));
+                request.apply(record).globalState() ? RestoreHistory.keeping(rule.marks(), record) : record;
+        return at.report().checked(result.with(next));
     }
 
     /** With {@code _latest}, the snapshot is chosen now. The record has its own name. */
-    private Optional<Choice> latest(SnapshotLocation place) {
-        if (!place.snapshot().equals(LatestChoiceRule.WANTED)) {
+    private Optional<Choice> latest() {
+        if (!at.place().snapshot().equals(LatestChoiceRule.WANTED)) {
             return Optional.empty();
         }
-        SnapshotCatalog catalog = catalog(place);
-        LatestSnapshot chosen = LatestSnapshot.of(catalog, spec(), repository());
+        SnapshotCatalog catalog = catalog();
+        LatestSnapshot chosen = LatestSnapshot.of(catalog, at.spec(), repository());
         CandidateList candidates = new CandidateList(
                 catalog,
-                new WantedPart(spec()),
+                new WantedPart(at.spec()),
                 repository(),
-                name -> references.takerOf(run.resource(), name).map(taker -> taker.getMetadata()
+                name -> at.references().takerOf(at.restore(), name).map(taker -> taker.getMetadata()
                         .getName()),
-                name -> references.counts(run.resource(), name));
+                name -> at.references().counts(at.restore(), name));
         return Optional.of(new Choice(chosen, candidates.around(chosen)));
     }
 
@@ -143,13 +147,13 @@ record RestorePreparation(
      * Adds the doubt about the snapshot to the result. It matters most for a restore that overwrites, because an index
      * is lost if the restore over it fails.
      */
-    private PreflightCheck.Result withTrust(PreflightCheck.Result result, RestoreFacts facts) {
+    private PreflightCheck.Result withTrust(PreflightCheck.Result result) {
         Set<String> replaced = new TreeSet<>(result.record().inTheWay().keySet());
-        boolean risksData = !replaced.isEmpty() && !policy().overwritesCopies();
+        boolean risksData = !replaced.isEmpty() && !at.terms().hasNothingToLose();
         SnapshotRepository repository = repository();
-        Optional<Doubt> known =
-                risksData ? new DoubtMarks(cluster(result.record().place())).about(repository) : Doubt.in(repository);
-        Optional<SnapshotTrust> doubt = facts.snapshot()
+        Optional<Doubt> known = risksData ? new DoubtMarks(at.cluster()).about(repository) : Doubt.in(repository);
+        Optional<SnapshotTrust> doubt = result.facts()
+                .snapshot()
                 .map(info -> SnapshotTrust.of(info.name(), info.start(), repository, known))
                 .filter(SnapshotTrust::isInDoubt);
         if (doubt.isEmpty()) {
@@ -175,51 +179,33 @@ record RestorePreparation(
         if (last.isEmpty()) {
             return result;
         }
-        Obstacle hinted = last.get().and(hint(result.record().place()));
-        return result.with(
-                result.obstacles().stream()
-                        .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)
-                        .toList(),
-                List.of());
+        Obstacle hinted = last.get().and(hint());
+        return result.with(result.obstacles().stream()
+                .map(obstacle -> obstacle.equals(last.get()) ? hinted : obstacle)
+                .toList());
     }
 
     /** Names a snapshot that would fit. If the others cannot be read, the refusal is reported without this hint. */
-    private String hint(SnapshotLocation place) {
+    private String hint() {
         try {
-            return new WantedPart(spec()).hint(catalog(place), place.snapshot());
+            return new WantedPart(at.spec()).hint(catalog(), at.place().snapshot());
         } catch (WaitingException e) {
             return "The other snapshots could not be searched";
         }
     }
 
-    private SnapshotCatalog catalog(SnapshotLocation place) {
-        return SnapshotCatalogReader.readOnce(cluster(place), place.repository());
+    private SnapshotCatalog catalog() {
+        return SnapshotCatalogReader.readOnce(at.cluster(), at.place().repository());
     }
 
     private void checkSpec() {
-        Optional<String> problem = RestoreSpecCheck.of(spec());
+        Optional<String> problem = RestoreSpecCheck.of(at.spec());
         if (problem.isPresent()) {
             throw new FailedException(RestoreReason.InvalidSpec, problem.get());
         }
     }
 
     private SnapshotRepository repository() {
-        return references.repository(run.resource()).orElseThrow(NotKnownYetException::new);
-    }
-
-    private TargetCluster cluster(SnapshotLocation place) {
-        return clusters.at(() -> references.cluster(run.resource(), place), run::check);
-    }
-
-    private RestoreStatusFactory report(SnapshotLocation place) {
-        return new RestoreStatusFactory(run.resource(), place, run.now());
-    }
-
-    private RestoreSpec spec() {
-        return run.resource().getSpec();
-    }
-
-    private RestorePolicy policy() {
-        return RestorePolicy.of(run.resource());
+        return at.references().repository(at.restore()).orElseThrow(NotKnownYetException::new);
     }
 }

@@ -9,6 +9,7 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotReason;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.SnapshotStatus;
+import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.integrity.RepositoryReadiness;
 import dev.shardwright.base.kubernetes.Message;
@@ -16,6 +17,7 @@ import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.snapshot.repository.RepositoryStatuses;
 import dev.shardwright.snapshot.repository.plan.Registration;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreSpecCheck;
@@ -23,6 +25,7 @@ import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocati
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The objects that must exist and be ready before a restore can start. */
@@ -33,7 +36,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
      * @throws WaitingException if something is missing or not ready
      * @throws FailedException if the Snapshot has failed
      */
-    SnapshotLocation place() {
+    SnapshotLocation place(Function<SnapshotLocation, LinkState> cluster) {
         Optional<Snapshot> snapshot = references.snapshot(restore);
         if (restore.getSpec().snapshotRef() != null) {
             requireResult(snapshot.orElseThrow(this::missingSnapshot));
@@ -44,7 +47,7 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
                 Registration.name(repository),
                 Optional.ofNullable(restore.getSpec().snapshot())
                         .orElseGet(() -> snapshot.orElseThrow().getStatus().snapshot()));
-        references.cluster(restore, place).require();
+        cluster.apply(place).require();
         Optional<String> blocker = RepositoryReadiness.readBlocker(repository);
         if (blocker.isPresent()) {
             throw new WaitingException(RestoreReason.RepositoryNotReady, Message.quoting(blocker.get(), repository));
@@ -63,7 +66,9 @@ record RestorePrerequisites(Restore restore, RestoreReferences references) {
         }
         Stream<SnapshotRepository> repositories = spec.repositoryRef() != null
                 ? references.repository(restore).stream()
-                : references.repositoryStatuses().list(restore.getMetadata().getNamespace()).stream()
+                : RepositoryStatuses.of(references.kubernetes())
+                        .list(restore.getMetadata().getNamespace())
+                        .stream()
                         .filter(repository -> repository.getSpec().clusterRef() != null);
         return repositories
                 .filter(repository ->

@@ -8,16 +8,12 @@ import dev.shardwright.api.snapshot.Snapshot;
 import dev.shardwright.api.snapshot.SnapshotRepository;
 import dev.shardwright.api.snapshot.Verification;
 import dev.shardwright.base.connection.LinkState;
-import dev.shardwright.base.connection.directory.ClusterDirectory;
-import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.cluster.EffectiveSpec;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.repository.RepositoryStatuses;
-import dev.shardwright.snapshot.restore.plan.RestoreUse;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
@@ -35,7 +31,7 @@ import java.util.stream.Stream;
  * The objects that Restores refer to, from the caches of the operator. ConfigMaps, pods and StatefulSets are
  * read from the API server: the cache of pods does not have their probes.
  */
-final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
+public final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
     private final WorkflowKubernetes kubernetes;
     /**
      * The last usable link to the external cluster of each Restore. It is kept because its Secret may be deleted before
@@ -43,8 +39,12 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
      */
     private final Map<ResourceID, LinkState> outside = new ConcurrentHashMap<>();
 
-    RestoreReferences(WorkflowKubernetes kubernetes) {
+    public RestoreReferences(WorkflowKubernetes kubernetes) {
         this.kubernetes = kubernetes;
+    }
+
+    public WorkflowKubernetes kubernetes() {
+        return kubernetes;
     }
 
     /** The Snapshot of spec.snapshotRef, by either of its names; empty if the spec has none, or if it does not exist. */
@@ -64,16 +64,8 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
                         && name.equals(snapshot.getStatus().snapshot()));
     }
 
-    /** The refresh that this attempt of a promotion may continue; empty for any other Restore. */
-    Optional<Restore> refreshOf(Restore restore) {
-        return Labels.annotation(restore, Restore.CONTINUES)
-                .filter(name -> restore.belongsToStandby())
-                .flatMap(name -> kubernetes.live(Restore.class, namespace(restore), name))
-                .filter(refresh -> refresh.hasFinished() && refresh.getSpec().equals(restore.getSpec()));
-    }
-
     /** The SnapshotRepository from which indices are restored; empty if it does not exist. */
-    Optional<SnapshotRepository> repository(Restore restore) {
+    public Optional<SnapshotRepository> repository(Restore restore) {
         return Optional.ofNullable(restore.getSpec().repositoryRef())
                 .or(() -> snapshot(restore).map(s -> s.getSpec().repositoryRef()))
                 .flatMap(ref -> kubernetes.cached(SnapshotRepository.class, namespace(restore), ref.name()));
@@ -82,9 +74,7 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
     /** The cluster into which indices are restored. */
     LinkState cluster(Restore restore, SnapshotLocation place) {
         ResourceID id = ResourceID.fromResource(restore);
-        LinkState lookup = RestoreUse.isAttempt(restore)
-                ? kubernetes.clusterDuringRecovery(restore, place)
-                : kubernetes.cluster(restore, place);
+        LinkState lookup = kubernetes.cluster(restore, place);
         if (place.external() == null) {
             return lookup;
         }
@@ -95,11 +85,6 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
         // An existing Secret is always used, because its owner may have removed the address from it.
         boolean isSecretGone = lookup.is(ConnectionReason.SecretMissing);
         return isSecretGone && restore.isMarkedForDeletion() ? outside.getOrDefault(id, lookup) : lookup;
-    }
-
-    /** Whether that cluster was deleted. A cluster that does not answer is not deleted. */
-    boolean isClusterGone(Restore restore, SnapshotLocation place) {
-        return cluster(restore, place) instanceof LinkState.Unusable && kubernetes.isClusterDeleted(restore, place);
     }
 
     /** The pods of that cluster, and the templates of its StatefulSets; none for an external cluster. */
@@ -125,8 +110,7 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
     /** The counts of the Snapshot for the snapshot with this name; empty if there are none. */
     Optional<Counts> counts(Restore restore, String name) {
         boolean needsCounts = restore.getSpec().verification() != Verification.None
-                && restore.getSpec().compareWith() == null
-                && !Labels.isTrue(restore, Labels.ISOLATED);
+                && restore.getSpec().compareWith() == null;
         return snapshot(restore)
                 .or(() -> needsCounts ? takerOf(restore, name) : Optional.empty())
                 .flatMap(snapshot -> CountsFile.findFinal(kubernetes, snapshot))
@@ -142,33 +126,11 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
         outside.remove(restore);
     }
 
-    RepositoryStatuses repositoryStatuses() {
-        return RepositoryStatuses.of(kubernetes);
-    }
-
     /** The limit on recoveries in the spec of that cluster; empty if it has none. */
     Optional<String> configuredRate(Restore restore, SnapshotLocation place) {
         return kubernetes
                 .elasticCluster(restore, place)
                 .flatMap(cluster -> EffectiveSpec.setting(cluster, RecoveryRate.SETTING));
-    }
-
-    /** Whether the ElasticCluster that owns the Restore still serves no client. */
-    boolean isAwaited(Restore restore) {
-        return recovery(restore).isOpen() && recovery(restore).from().isPresent();
-    }
-
-    /** Whether a node of that cluster is away. */
-    boolean lacksNodes(Restore restore) {
-        return recovery(restore).lacksNodes();
-    }
-
-    private RecoveryState recovery(Restore restore) {
-        return repository(restore)
-                .flatMap(repository -> kubernetes.entry(restore, repository.getSpec()))
-                .filter(entry -> restore.hasOwnerReferenceFor(entry.uid()))
-                .map(ClusterDirectory.Entry::recovery)
-                .orElse(RecoveryState.NONE);
     }
 
     /** The indices that each IndexLifecycle of that cluster selects. */
@@ -178,13 +140,5 @@ final class RestoreReferences implements WorkflowReconciler.RelatedObjects {
                 .filter(spec -> spec != null && place.sharesClusterWith(spec))
                 .map(IndexLifecycleSpec::indices)
                 .toList();
-    }
-
-    /** Whether the recovery of a copy may bring what has credentials or addresses of production. */
-    boolean includesSecurity(Restore restore) {
-        return recovery(restore)
-                .from()
-                .filter(from -> Boolean.TRUE.equals(from.includeSecurity()))
-                .isPresent();
     }
 }

@@ -4,106 +4,164 @@ import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
+import dev.shardwright.api.snapshot.RestoreStatusBuilder;
+import dev.shardwright.base.connection.LinkState;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.connection.TargetClusters;
+import dev.shardwright.base.elasticsearch.settings.Holder;
+import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.WorkflowRun;
+import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
+import dev.shardwright.snapshot.restore.plan.RestoreTerms;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
-import dev.shardwright.snapshot.restore.plan.record.CoverageBuilder;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
 import dev.shardwright.snapshot.restore.plan.replace.Commands;
+import dev.shardwright.snapshot.steps.Marks;
 import dev.shardwright.snapshot.steps.TransferProgress;
 import dev.shardwright.snapshot.verification.Counts;
+import dev.shardwright.snapshot.verification.PackedJson;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** One run of the workflow of a Restore, with its cluster and its snapshot. All steps share it. */
-record RestoreRun(
-        WorkflowRun<Restore, RestoreStatus> run,
-        RestoreReferences references,
-        TargetCluster cluster,
-        SnapshotLocation place) {
-    static RestoreRun of(
+public class RestoreRun {
+    /** How long a node may be away before that counts. */
+    public static final Duration NODE_RETURNS = Duration.ofMinutes(2);
+
+    private final WorkflowRun<Restore, RestoreStatus> run;
+    private final RestoreReferences references;
+    private final TargetClusters clusters;
+    private final RestoreTerms terms;
+    private SnapshotLocation chosen;
+    private SnapshotLocation recorded;
+
+    public RestoreRun(
             WorkflowRun<Restore, RestoreStatus> run,
             RestoreReferences references,
             TargetClusters clusters,
-            SnapshotLocation place) {
-        return new RestoreRun(
-                run, references, clusters.at(() -> references.cluster(run.resource(), place), run::check), place);
+            RestoreTerms terms) {
+        this.run = run;
+        this.references = references;
+        this.clusters = clusters;
+        this.terms = terms;
     }
 
-    Restore restore() {
+    public WorkflowRun<Restore, RestoreStatus> run() {
+        return run;
+    }
+
+    public RestoreReferences references() {
+        return references;
+    }
+
+    public RestoreTerms terms() {
+        return terms;
+    }
+
+    public Restore restore() {
         return run.resource();
     }
 
-    RestoreSpec spec() {
+    public RestoreSpec spec() {
         return restore().getSpec();
     }
 
-    /**
-     * The policy for this Restore. It is derived from the present owner each time, so a Restore that has lost its owner
-     * deletes nothing.
-     */
-    RestorePolicy policy() {
-        return RestorePolicy.of(restore());
+    public RestoreStatus status() {
+        return Objects.requireNonNullElseGet(restore().getStatus(), RestoreStatus::none);
     }
 
-    /** Whether the cluster that took the snapshot may still run: in a drill, and with a read-only repository. */
-    boolean isCopy() {
-        return policy().isIsolated()
-                || references
-                        .repository(restore())
-                        .map(repository -> repository.getSpec().readOnly())
-                        .orElse(true);
+    /** Whether the Restore has neither started nor ended. */
+    public boolean isNew() {
+        return !restore().runs() && !restore().hasFinished();
     }
 
-    boolean isExternal() {
-        return place.clusterRef() == null;
-    }
-
-    RestoreStatusFactory report() {
-        return new RestoreStatusFactory(restore(), place, run.now());
-    }
-
-    Commands commands() {
-        return new Commands(place, restore().getMetadata().getNamespace());
+    public RestoreRecord record() {
+        return RestoreRecord.of(status())
+                .orElseThrow(() -> new WaitingException(
+                        RestoreReason.RecordMissing,
+                        "status.record cannot be read, so the operator cannot set the index settings back. On the"
+                                + " restored indices, correct the settings of spec.indexSettings (by default"
+                                + " number_of_replicas and refresh_interval). Open indices that should be overwritten"
+                                + " and are closed. Then delete this Restore"));
     }
 
     /** Writes another record to the status. */
-    RestoreRecord save(RestoreRecord record) {
-        run.write(report().recorded(record));
+    public RestoreRecord save(RestoreRecord record) {
+        update(status -> status.record(record.text()));
         return record;
     }
 
-    Optional<Counts> counts() {
-        return references.counts(restore(), place.snapshot());
+    /** Writes a change of some fields of the status. */
+    public void update(UnaryOperator<RestoreStatusBuilder> change) {
+        run.write(change.apply(status().toBuilder()).build());
     }
 
-    /** What the cluster and the repository show, and the result of the preflight check with it. */
-    record Checked(RestoreFacts facts, PreflightCheck.Result result) {
-        Checked with(List<Obstacle> obstacles) {
-            return new Checked(facts, result.with(obstacles, List.of()));
+    /** Stores the mark of the Restore in its cluster, if it needs one. */
+    public void mark(RestoreMark mark) {
+        if (terms.isMarked()) {
+            new Marks(cluster()).write(RestoreMark.name(restore()), PackedJson.pack(mark));
         }
+    }
 
-        Checked with(UnaryOperator<CoverageBuilder> change) {
-            RestoreRecord record = result.record();
-            return with(record.with(change.apply(record.coverage().toBuilder()).build()));
-        }
+    /** Sets the place for the time without a record. */
+    public void choose(SnapshotLocation place) {
+        chosen = place;
+    }
 
-        Checked with(RestoreRecord record) {
-            return new Checked(facts, new PreflightCheck.Result(result.preflight(), result.obstacles(), record));
+    /** The snapshot and the cluster: those of the record, or else the chosen ones. */
+    public SnapshotLocation place() {
+        if (recorded == null && restore().runs()) {
+            recorded = record().place();
         }
+        return Objects.requireNonNullElse(recorded, chosen);
+    }
 
-        boolean hasPassed() {
-            return result.obstacles().isEmpty();
-        }
+    public boolean isExternal() {
+        return place().clusterRef() == null;
+    }
+
+    /** Whether the Restore may use the cluster of this place, and how it is reached. */
+    protected LinkState link(SnapshotLocation place) {
+        return references.cluster(restore(), place);
+    }
+
+    public TargetCluster cluster() {
+        SnapshotLocation place = place();
+        return cluster(() -> link(place));
+    }
+
+    TargetCluster cluster(Supplier<LinkState> link) {
+        return clusters.at(link, run::check);
+    }
+
+    /** The holder of the cluster settings that the restore changes. */
+    protected Holder holder() {
+        return Holder.ofRate(restore(), isExternal());
+    }
+
+    public RestoreStatusFactory report() {
+        return report(Optional.of(place()));
+    }
+
+    RestoreStatusFactory report(Optional<SnapshotLocation> place) {
+        return new RestoreStatusFactory(restore(), terms, place, run.now());
+    }
+
+    public Commands commands() {
+        return new Commands(place(), restore().getMetadata().getNamespace());
+    }
+
+    public Optional<Counts> counts() {
+        return references.counts(restore(), place().snapshot());
     }
 
     /**
@@ -111,62 +169,42 @@ record RestoreRun(
      *
      * @param mounted the indices that are known to be mounted without the counts
      */
-    Checked check(Set<String> mounted) {
-        return check(RestoreFactsReader.read(cluster, place, mounted));
+    public PreflightCheck.Result check(Set<String> mounted) {
+        return check(spec(), RestoreFactsReader.read(cluster(), place(), mounted));
     }
 
-    Checked check(RestoreFacts facts) {
-        return check(spec(), facts);
-    }
-
-    Checked check(RestoreSpec wanted, RestoreFacts facts) {
+    public PreflightCheck.Result check(RestoreSpec wanted, RestoreFacts facts) {
         PreflightCheck.Result result = PreflightCheck.of(
                 wanted,
-                place,
+                place(),
                 facts,
                 counts(),
-                () -> references.pods(restore(), place),
-                RestoreFactsReader.repositories(cluster));
-        return new Checked(facts, result)
-                .with(result.obstacles().stream().map(policy()::forUser).toList());
+                () -> references.pods(restore(), place()),
+                RestoreFactsReader.repositories(cluster()));
+        return result.with(result.obstacles().stream().map(terms::advising).toList());
     }
 
     /**
      * Runs the preflight check, and repeats it for a while if it fails only for lack of nodes: the only node that may
      * hold an index can be restarting.
      */
-    Checked checkWithAllNodes() {
-        Instant end = run.now().plus(RestorePolicy.NODE_RETURNS);
-        Checked checked = check(Set.of());
-        while (checked.result().lacksOnlyNodes()
-                && !spec().dryRun()
-                && run.now().isBefore(end)) {
-            waitFor(checked.result().obstacles().getFirst());
+    public PreflightCheck.Result checkWithAllNodes() {
+        Instant end = run.now().plus(NODE_RETURNS);
+        PreflightCheck.Result checked = check(Set.of());
+        while (checked.lacksOnlyNodes() && !spec().dryRun() && run.now().isBefore(end)) {
+            waitFor(checked.obstacles().getFirst());
             checked = check(Set.of());
         }
         return checked;
     }
 
-    /**
-     * Waits until all nodes have joined, because the checks of settings and disks need them all. Returns whether one
-     * was away.
-     */
-    boolean awaitNodes() {
-        boolean wasAway = references.lacksNodes(restore());
-        while (references.lacksNodes(restore())) {
-            waitFor(new Obstacle(
-                    RestoreReason.ShardsMissing, "a node is away: the recovery continues when all have joined"));
-        }
-        return wasAway;
-    }
-
-    void waitFor(Obstacle why) {
+    public void waitFor(Obstacle why) {
         run.write(report().waiting(why.reason(), why.message()));
         run.sleep(Duration.ofSeconds(5));
     }
 
     /** Waits until the progress is read again. */
-    void pause() {
+    public void pause() {
         run.sleep(TransferProgress.pollInterval(restore().getStatus().startedAt(), run.now()));
     }
 }

@@ -2,7 +2,6 @@ package dev.shardwright.snapshot.restore;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.snapshot.RestoreReason;
-import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.ErrorResponse;
@@ -13,18 +12,18 @@ import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
+import dev.shardwright.base.kubernetes.DecisionLog;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.restore.aliases.LeftOutAliases;
-import dev.shardwright.snapshot.restore.aliases.ParkedAliases;
+import dev.shardwright.snapshot.restore.DetectRestoreStart.RestoreStart;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.preflight.NameConflicts;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.preflight.RestoreSelection;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
-import dev.shardwright.snapshot.restore.plan.record.RestoreStart;
 import dev.shardwright.snapshot.restore.plan.record.TemporarySettings;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.verification.MemberNames;
@@ -33,17 +32,65 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Starts a restore in Elasticsearch once. Only the cluster shows whether it has started. */
-record RestoreStarter(RestoreRun at, RestoreRecord record) {
+/**
+ * Starts a restore in Elasticsearch once. Only the cluster shows whether it has started. A refusal can change the record,
+ * and the start is then tried again.
+ */
+public class RestoreStarter {
     private static final Pattern SYSTEM_STREAM = Pattern.compile("requested system data stream \\[([^]]+)]");
 
-    /** Returns the record with the indices that the restore has created. */
-    RestoreRecord start() {
-        RestoreRecord started = record.names().isEmpty() ? startState() : startIndices();
-        return new RestoredState(at.cluster(), at.restore(), started).withSystemStreams();
+    private final RestoreRun at;
+    private final Function<RestoreRecord, NewRestore> request;
+    private RestoreRecord record;
+
+    public RestoreStarter(RestoreRun at, RestoreRecord record, Function<RestoreRecord, NewRestore> request) {
+        this.at = at;
+        this.record = record;
+        this.request = request;
+    }
+
+    /** Writes the next step, with the new indices and the settings that they have before they are changed. */
+    public final void start() {
+        RestoreRecord planned = record;
+        RestoreRecord found = new RestoredState(at, startOnce()).withSystemStreams();
+        RestoreRecord started = leaveOutAliases(planned.made() == null ? withExcuses(found, planned) : planned);
+        at.run().write(at.report().restoring(started));
+        if (planned.made() == null) {
+            String why = at.terms().hasNothingToLose() ? "no client has written to it" : "spec.conflict is Overwrite";
+            String with = " with " + started.place().describe();
+            started.inTheWay().keySet().forEach(index -> DecisionLog.write("overwrites index " + index + with, why));
+            started.coverage()
+                    .system()
+                    .forEach(index -> DecisionLog.write(
+                            "overwrites system index " + index + with, "its feature state is restored"));
+        }
+    }
+
+    /**
+     * Excuses from the comparison the members of data streams that were found only after the start, because they may
+     * not be in the counts.
+     */
+    private RestoreRecord withExcuses(RestoreRecord started, RestoreRecord planned) {
+        Set<String> added = new TreeSet<>(started.targets().keySet());
+        added.removeAll(planned.targets().keySet());
+        Map<String, String> excused = new TreeMap<>(started.coverage().excused());
+        if (!started.coverage().carried().isEmpty()) {
+            added.forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED));
+        } else if (!added.isEmpty() && at.spec().compareWith() == null) {
+            at.counts().ifPresent(counts -> added.stream()
+                    .filter(index -> !counts.indices().containsKey(index))
+                    .forEach(index -> excused.put(index, RestoreSelection.NOT_LISTED)));
+        }
+        return started.with(coverage -> coverage.excused(excused));
+    }
+
+    private RestoreRecord startOnce() {
+        return record.names().isEmpty() ? startState() : startIndices();
     }
 
     /**
@@ -51,40 +98,31 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
      * the mark is used: the restore removes it, and it must not be written again.
      */
     private RestoreRecord startState() {
-        if (record.followsFeatures()) {
-            return record.withRestored(Map.of());
-        }
-        RestoredState state = new RestoredState(at.cluster(), at.restore(), record);
-        if (record.coverage().marked() ? !state.hasMark() : state.hasSystemIndices()) {
+        RestoredState state = new RestoredState(at, record);
+        if (wanted().isEmpty() || (record.coverage().marked() ? !state.hasMark() : state.hasSystemIndices())) {
             return record.withRestored(Map.of());
         }
         if (!record.coverage().marked()) {
-            writeMark();
+            at.mark(RestoreMark.running(at.status(), record));
             if (wanted().globalState() && state.hasMark()) {
-                return continueWith(
-                        record.with(record.coverage().toBuilder().marked(true).build()));
+                return continueWith(record.with(coverage -> coverage.marked(true)));
             }
         }
-        require(wanted());
+        requireUnless(at, record, wanted(), why -> false);
         return record.withRestored(Map.of());
     }
 
     private RestoreRecord continueWith(RestoreRecord next) {
-        RestoreStarter starter = new RestoreStarter(at, at.save(next));
-        return next.names().isEmpty() ? starter.startState() : starter.startIndices();
-    }
-
-    private void writeMark() {
-        new RestoreMarkWriter(at.cluster())
-                .write(at.restore(), RestoreMark.running(at.restore().getStatus(), record));
+        record = at.save(next);
+        return startOnce();
     }
 
     private RestoreRecord startIndices() {
-        writeMark();
+        at.mark(RestoreMark.running(at.status(), record));
         record.tuning().ifPresent(tuning -> TemporaryChanges.tune(at, tuning));
         // Asked first, because an earlier request can still arrive. Features must not be restored twice.
-        boolean hasRun = !record.followsFeatures()
-                && new RestoredState(at.cluster(), at.restore(), record).showsRestoredSystemIndex();
+        boolean hasRun =
+                !wanted().featureStates().isEmpty() && new RestoredState(at, record).showsRestoredSystemIndex();
         Seen seen = detect();
         if (hasRun) {
             return result(seen);
@@ -105,7 +143,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
             if (!record.inTheWay().isEmpty()) {
                 new ClosedShards(at, List.copyOf(record.inTheWay().keySet())).awaitLastAttempt();
             }
-            Outcome<Done> outcome = at.cluster().ask(this::request);
+            Outcome<Done> outcome = at.cluster().ask(this::send);
             Optional<String> system = systemStream(outcome);
             if (system.isPresent()) {
                 return continueWith(without(system.get()));
@@ -118,19 +156,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                 }
             }
             if (outcome instanceof Outcome.Refused<Done>(var why) && !hasEarlierRequestStarted()) {
-                if (wanted().aliases()
-                        && record.replacement().isPresent()
-                        && why.reason().contains("alias")) {
-                    return continueWith(ParkedAliases.givenUp(record, why));
-                }
-                if (wanted().aliases() && record.aliases().isPresent() && isAboutWriteIndex(why)) {
-                    return continueWith(withoutAliases(why));
-                }
-                Optional<RestoreRecord> less = new LeftOutData(at).afterRefusal(record, why);
-                if (less.isPresent()) {
-                    return continueWith(less.get());
-                }
-                requireStarted(outcome);
+                return continueWith(afterRefusal(record, why).orElseThrow(() -> refusedStart(at, record, why)));
             }
             seen = detect();
         }
@@ -138,12 +164,9 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     }
 
     /** Takes the new indices out of the aliases that they may not join. It can be repeated. */
-    RestoreRecord leaveOutAliases(RestoreRecord started) {
+    protected RestoreRecord leaveOutAliases(RestoreRecord started) {
         if (started.aliases().isEmpty()) {
             return started;
-        }
-        if (started.replacement().isPresent()) {
-            return new ParkedAliases(at.cluster(), started.replacement().orElseThrow()).park(started);
         }
         LeftOutAliases aliases =
                 new LeftOutAliases(at.cluster(), started, started.aliases().orElseThrow());
@@ -165,21 +188,19 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         return next;
     }
 
-    private static boolean isAboutWriteIndex(ErrorResponse why) {
-        return why.reason().contains("more than one write index")
-                || why.reason().contains("write data stream");
-    }
-
     /**
-     * The record for a restore without aliases, after Elasticsearch has refused a second write index. Only this refusal
-     * shows an alias that a snapshot without counts has.
+     * The record for another request after this refusal; empty if there is none. It is one without aliases if
+     * Elasticsearch has refused a second write index: only that shows an alias that a snapshot without counts has.
      */
-    private RestoreRecord withoutAliases(ErrorResponse why) {
-        Map<String, List<String>> leftOut = LeftOutAliases.namedIn(why, record);
-        return record.with(record.coverage().toBuilder()
-                        .aliases(new AliasPlan(false, Map.of(), leftOut))
-                        .build())
-                .withWarning("No alias of the snapshot is restored, because one has another write index now");
+    protected Optional<RestoreRecord> afterRefusal(RestoreRecord refused, ErrorResponse why) {
+        boolean isAboutWriteIndex = why.reason().contains("more than one write index")
+                || why.reason().contains("write data stream");
+        if (!isAboutWriteIndex || !wanted().aliases() || refused.aliases().isEmpty()) {
+            return Optional.empty();
+        }
+        AliasPlan none = new AliasPlan(false, Map.of(), LeftOutAliases.namedIn(why, refused));
+        return Optional.of(refused.with(coverage -> coverage.aliases(none))
+                .withWarning("No alias of the snapshot is restored, because one has another write index now"));
     }
 
     /**
@@ -188,7 +209,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
      * another client.
      */
     private boolean hasEarlierRequestStarted() {
-        return at.restore().getStatus().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
+        return at.status().waitingFor() != null && detect().start() instanceof RestoreStart.Started;
     }
 
     private RestoreRecord result(Seen seen) {
@@ -216,7 +237,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     }
 
     private FailedException failure(Obstacle why) {
-        return new FailedException(why.reason(), at.policy().forUser(why).explanation());
+        return new FailedException(why.reason(), at.terms().advising(why).explanation());
     }
 
     /**
@@ -227,17 +248,15 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     private record Seen(RestoreStart start, RestoreRecord record) {}
 
     private Seen detect() {
-        RestoredStreams streams = RestoredStreams.read(at.cluster(), spec(), record);
+        RestoredStreams streams = RestoredStreams.read(at, record, wanted());
         RestoreStart start = detect(streams.record());
         if (start instanceof RestoreStart.Started
                 && streams.found().size() < record.streams().size()) {
             // An earlier request may have arrived between the two answers.
-            streams = RestoredStreams.read(at.cluster(), spec(), record);
+            streams = RestoredStreams.read(at, record, wanted());
             start = detect(streams.record());
         }
-        if (start instanceof RestoreStart.NotStarted
-                && !streams.found().isEmpty()
-                && !at.restore().belongsToStandby()) {
+        if (start instanceof RestoreStart.NotStarted && !streams.found().isEmpty() && !overwritesStreams()) {
             throw createdByOthers("data stream " + streams.found().getFirst().name());
         }
         return new Seen(start, streams.record());
@@ -249,8 +268,17 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
                         record.place().snapshot(),
                         Set.copyOf(expected.targets().values()),
                         record.inTheWay(),
-                        TemporarySettings.of(spec().indexSettings()).keySet())
-                .detect(at.cluster(), record.recovery().isPresent());
+                        TemporarySettings.of(at.spec().indexSettings()).keySet())
+                .detect(at.cluster(), hasNoClients());
+    }
+
+    /** Whether data streams of the same names are expected. Otherwise they are those of another client. */
+    protected boolean overwritesStreams() {
+        return false;
+    }
+
+    protected boolean hasNoClients() {
+        return false;
     }
 
     /**
@@ -271,7 +299,7 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     private RestoreRecord without(String stream) {
         List<String> names =
                 record.names().stream().filter(name -> !name.equals(stream)).toList();
-        if (names.isEmpty() && !Features.hasState(spec())) {
+        if (names.isEmpty() && !Features.hasState(at.spec())) {
             throw new FailedException(
                     RestoreReason.NothingToRestore,
                     stream + ": " + Features.SYSTEM_STREAM + ". Name the feature in spec.featureStates");
@@ -282,45 +310,35 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
         skipped.put(stream, Features.SYSTEM_STREAM);
         return record.withIndices(names, targets, record.missing())
-                .with(record.coverage().toBuilder()
-                        .skipped(skipped)
-                        .onlyState(names.isEmpty())
-                        .build());
-    }
-
-    private RestoreSpec spec() {
-        return at.restore().getSpec();
+                .with(coverage -> coverage.skipped(skipped).onlyState(names.isEmpty()));
     }
 
     /**
-     * Closes the indices that will be overwritten, and no other indices with the same names. Returns another record if a
-     * recovery goes on without one of them.
+     * Closes the indices that will be overwritten, and no other indices with the same names. Returns another record if the
+     * restore goes on without one of them.
      */
-    private Optional<RestoreRecord> close(Map<String, Identity> indices) {
-        StandbyCopy.of(at).ifPresent(copy -> copy.closeTogether(indices.keySet()));
+    protected Optional<RestoreRecord> close(Map<String, Identity> indices) {
         for (IndexDetails index : at.cluster().require(api -> IndexList.of(api, indices::containsKey))) {
             Identity known = indices.get(index.name());
             if (known != null && known.isOf(index) && index.open()) {
                 if (!record.keptBlocks(index.name()).isEmpty()) {
                     unblock(index);
                 }
-                Outcome<Done> outcome = at.cluster().ask(api -> api.close(index.name()));
-                if (outcome instanceof Outcome.Refused<Done>) {
+                if (at.cluster().ask(api -> api.close(index.name())) instanceof Outcome.Refused<Done>(var why)) {
                     new RestoredIndices(at.cluster()).blockAgain(record, List.of(index.name()));
+                    return Optional.of(withoutUnclosed(record, index.name(), why));
                 }
-                if (outcome instanceof Outcome.Refused<Done>(var why)
-                        && !TemporaryRefusalRule.isTemporary(why)
-                        && record.dispensable().containsKey(index.name())) {
-                    return Optional.of(LeftOutData.withoutOwnerOf(
-                            record, index.name(), "the index of that name could not be closed: " + ErrorText.of(why)));
-                }
-                requireAccepted(
-                        outcome,
-                        "an index could not be closed: ",
-                        ". This server needs a rollover first: POST /<data stream>/_rollover. Then create a new Restore");
             }
         }
         return Optional.empty();
+    }
+
+    /** The record without an index that Elasticsearch does not close. Throws if the restore needs that index. */
+    protected RestoreRecord withoutUnclosed(RestoreRecord refused, String index, ErrorResponse why) {
+        throw refusal(
+                why,
+                "an index could not be closed: ",
+                ". This server needs a rollover first: POST /<data stream>/_rollover. Then create a new Restore");
     }
 
     /**
@@ -339,28 +357,24 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
         new RestoredIndices(at.cluster()).unblock(index);
     }
 
-    private void requireStarted(Outcome<Done> outcome) {
-        if (outcome instanceof Outcome.Refused<Done>(var why)) {
-            new RestoreEvidence(at, record).refused(why);
-        }
-        requireAccepted(
-                outcome,
-                "Elasticsearch refused the restore, and nothing was restored: ",
-                at.policy().isAttempt() ? "" : ". Set spec.includeAliases to false");
+    private static RuntimeException refusedStart(RestoreRun at, RestoreRecord record, ErrorResponse why) {
+        new RestoreEvidence(at, record).refused(why);
+        String advice = at.terms().advising(". Set spec.includeAliases to false");
+        return refusal(why, "Elasticsearch refused the restore, and nothing was restored: ", advice);
     }
 
     /**
      * Sends the request to start the restore. Elasticsearch refuses to restore into an open index, so a second request
      * cannot start a second restore. It would restore into any closed index, so the indices are checked again before.
      */
-    private Reply<Outcome<Done>> request(DataApi api) {
+    private Reply<Outcome<Done>> send(DataApi api) {
         Set<String> possible = Set.copyOf(record.coverage().possible());
         return Outcome.then(
                 IndexList.of(
                         api, name -> possible.contains(name) || record.targets().containsValue(name)),
                 all -> {
                     requireNoNewIndex(all, possible);
-                    return send(api, wanted());
+                    return send(api, record, wanted());
                 });
     }
 
@@ -388,28 +402,24 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     }
 
     private NewRestore wanted() {
-        return at.policy().request(at.restore(), record);
+        return request.apply(record);
     }
 
-    private Reply<Outcome<Done>> send(DataApi api, NewRestore wanted) {
-        return api.startRestore(record.place().repository(), record.place().snapshot(), wanted);
-    }
-
-    /** Sends a request whose repetition the caller prevents, or does not mind. */
-    void require(NewRestore wanted) {
-        requireUnless(wanted, why -> false);
-    }
-
-    /** Sends a restore request like {@link #require}, but returns a refusal that the caller can handle. */
-    Optional<ErrorResponse> requireUnless(NewRestore wanted, Predicate<ErrorResponse> isHandled) {
-        if (!wanted.isEmpty()) {
-            Outcome<Done> outcome = at.cluster().ask(api -> send(api, wanted));
-            if (outcome instanceof Outcome.Refused<Done>(var why) && isHandled.test(why)) {
-                return Optional.of(why);
+    /** Sends a request whose repetition the caller prevents, or does not mind. Returns a refusal that it can handle. */
+    public static Optional<ErrorResponse> requireUnless(
+            RestoreRun at, RestoreRecord record, NewRestore wanted, Predicate<ErrorResponse> isHandled) {
+        if (!wanted.isEmpty()
+                && at.cluster().ask(api -> send(api, record, wanted)) instanceof Outcome.Refused<Done>(var why)) {
+            if (!isHandled.test(why)) {
+                throw refusedStart(at, record, why);
             }
-            requireStarted(outcome);
+            return Optional.of(why);
         }
         return Optional.empty();
+    }
+
+    private static Reply<Outcome<Done>> send(DataApi api, RestoreRecord record, NewRestore wanted) {
+        return api.startRestore(record.place().repository(), record.place().snapshot(), wanted);
     }
 
     private boolean isForeign(IndexDetails index) {
@@ -418,18 +428,15 @@ record RestoreStarter(RestoreRun at, RestoreRecord record) {
     }
 
     /**
-     * Throws if the request was refused: a wait if the refusal is temporary, else a failure.
+     * A wait if the refusal is temporary, else a failure.
      *
      * @param advice what to do if the request was refused because of a write index, or of write indices
      */
-    private static void requireAccepted(Outcome<Done> outcome, String failure, String advice) {
-        if (outcome instanceof Outcome.Refused<Done>(var why)) {
-            if (TemporaryRefusalRule.isTemporary(why)) {
-                throw new WaitingException(ConnectionReason.Refused, ErrorText.of(why));
-            }
-            throw new FailedException(
-                    ConnectionReason.Refused,
-                    failure + ErrorText.of(why) + (why.reason().contains("write ind") ? advice : ""));
-        }
+    private static RuntimeException refusal(ErrorResponse why, String failure, String advice) {
+        return TemporaryRefusalRule.isTemporary(why)
+                ? new WaitingException(ConnectionReason.Refused, ErrorText.of(why))
+                : new FailedException(
+                        ConnectionReason.Refused,
+                        failure + ErrorText.of(why) + (why.reason().contains("write ind") ? advice : ""));
     }
 }

@@ -13,18 +13,19 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Requests about indices that a Restore has created. A snapshot keeps their blocks. */
-record RestoredIndices(TargetCluster cluster) {
-    static final String METADATA = "index.blocks.metadata";
-    static final String WRITE = "index.blocks.write";
-    static final String READ_ONLY = "index.blocks.read_only";
+public record RestoredIndices(TargetCluster cluster) {
+    public static final String METADATA = "index.blocks.metadata";
+    public static final String WRITE = "index.blocks.write";
+    public static final String READ_ONLY = "index.blocks.read_only";
 
     /** The blocks of an index that keep it from being counted, closed or deleted, in the order in which they can be lifted. */
-    static List<String> blocks(IndexDetails index) {
+    public static List<String> blocks(IndexDetails index) {
         return Stream.of(METADATA, READ_ONLY, "index.blocks.read")
                 .filter(block -> "true".equals(index.settings().get(block)))
                 .toList();
@@ -32,11 +33,15 @@ record RestoredIndices(TargetCluster cluster) {
 
     /** The record that sets the blocks of these indices again at its end, so that they can be lifted. */
     static RestoreRecord keepingBlocks(RestoreRecord record, Collection<IndexDetails> indices) {
-        RestoreRecord next = record;
+        Map<String, Map<String, String>> kept = new TreeMap<>(record.coverage().keptSettings());
         for (IndexDetails index : indices) {
-            next = blocks(index).isEmpty() ? next : next.keepingBlocks(index.name(), blocks(index));
+            for (String block : blocks(index)) {
+                Map<String, String> settings = new TreeMap<>(kept.getOrDefault(index.name(), Map.of()));
+                settings.put(block, "true");
+                kept.put(index.name(), settings);
+            }
         }
-        return next;
+        return record.with(coverage -> coverage.keptSettings(kept));
     }
 
     /**
@@ -54,10 +59,6 @@ record RestoredIndices(TargetCluster cluster) {
     }
 
     /** Gives the indices that were not overwritten after all their blocks back. */
-    void blockAgain(RestoreRecord record) {
-        blockAgain(record, record.closing());
-    }
-
     void blockAgain(RestoreRecord record, List<String> indices) {
         List<String> names = indices.stream()
                 .filter(name -> !record.keptBlocks(name).isEmpty())
@@ -73,7 +74,7 @@ record RestoredIndices(TargetCluster cluster) {
     }
 
     /** Those of these indices that exist. */
-    List<IndexDetails> read(Collection<String> names) {
+    public List<IndexDetails> read(Collection<String> names) {
         Set<String> wanted = Set.copyOf(names);
         return cluster.require(api -> IndexList.of(api, wanted::contains)).stream()
                 .filter(index -> wanted.contains(index.name()))
@@ -85,11 +86,11 @@ record RestoredIndices(TargetCluster cluster) {
      * Whether the index needs a write block in place of its read-only block. Version 9 refuses to leave an index of
      * version 7 without any block.
      */
-    static boolean needsWriteBlock(IndexDetails index) {
+    public static boolean needsWriteBlock(IndexDetails index) {
         return blocks(index).contains(READ_ONLY) && index.settings().containsKey("index.verified_read_only");
     }
 
-    void unblock(IndexDetails index) {
+    public void unblock(IndexDetails index) {
         blocks(index)
                 .forEach(block -> cluster.require(api -> api.putSettings(
                         index.name(),
@@ -99,7 +100,7 @@ record RestoredIndices(TargetCluster cluster) {
     }
 
     /** Deletes the indices, the last first, and the data streams that have no others. Members of other data streams stay. */
-    void delete(List<IndexDetails> indices, String why) {
+    public void delete(List<IndexDetails> indices, String why) {
         indices.forEach(this::unblock);
         NavigableSet<String> names =
                 indices.stream().map(IndexDetails::name).collect(Collectors.toCollection(TreeSet::new));

@@ -136,8 +136,7 @@ final class RestoredLifecycles {
                 continueStream(stream, restored, name -> managed.containsKey(name) || atRisk.contains(name));
             }
         }
-        report.status().ifPresent(result -> at.run()
-                .write(at.restore().getStatus().toBuilder().lifecycles(result).build()));
+        report.status().ifPresent(result -> at.update(status -> status.lifecycles(result)));
     }
 
     /** Names the indices that ILM took out of their data streams while the snapshot ran. */

@@ -1,8 +1,6 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.elasticsearch.data.DataApi;
@@ -27,11 +25,11 @@ import java.util.function.Predicate;
  * What the cluster shows about a restore of features and of the global state. Elasticsearch accepts such a restore any
  * number of times, and each time the changes since the last one are lost.
  */
-record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord record) {
+public record RestoredState(RestoreRun at, RestoreRecord record) {
 
     /** Whether the cluster has the mark of this run of the Restore. A restore of the global state removes it. */
     boolean hasMark() {
-        Mark<RestoreMark> own = RestoreMark.of(restore, new Marks(cluster).all());
+        Mark<RestoreMark> own = RestoreMark.of(at.restore(), new Marks(at.cluster()).all());
         if (own.isUnreadable()) {
             throw new FailedException(
                     RestoreReason.MarkUnreadable,
@@ -41,13 +39,13 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
         }
         return own.content()
                 .known()
-                .filter(mark -> restore.getStatus().startedAt().equals(mark.startedAt()))
+                .filter(mark -> at.status().startedAt().equals(mark.startedAt()))
                 .isPresent();
     }
 
     /** Whether the system indices were restored. Elasticsearch replaces all of them in one step, with new UUIDs. */
     boolean hasSystemIndices() {
-        List<String> replaced = replacedSystemIndices();
+        List<String> replaced = replaced(record.coverage().system());
         if (replaced.isEmpty()) {
             return false;
         }
@@ -63,19 +61,13 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
                                 + " is new since the check, but Elasticsearch does not say whether"
                                 + " it comes from this snapshot. The restore is not repeated: check the feature")
                 .specAdvice(", and create a new Restore if it has not been restored");
-        throw new FailedException(
-                unknown.reason(), RestorePolicy.of(restore).forUser(unknown).explanation());
+        throw new FailedException(unknown.reason(), at.terms().advising(unknown).explanation());
     }
 
     /** Whether Elasticsearch says that a system index was restored from this snapshot since the check. */
-    boolean showsRestoredSystemIndex() {
-        List<String> replaced = replacedSystemIndices();
+    public boolean showsRestoredSystemIndex() {
+        List<String> replaced = replaced(record.coverage().system());
         return !replaced.isEmpty() && comeFromSnapshot(replaced);
-    }
-
-    private List<String> replacedSystemIndices() {
-        List<String> all = record.coverage().system();
-        return all.isEmpty() ? all : replaced(all);
     }
 
     private boolean comeFromSnapshot(List<String> indices) {
@@ -86,8 +78,8 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
     }
 
     /** Whether Elasticsearch says that one of these system indices was restored from such a snapshot. */
-    boolean comeFrom(List<String> indices, Predicate<ShardRecovery.Source> snapshot) {
-        boolean isCopying = cluster.ask(api -> api.existingShardStates(indices)).stream()
+    public boolean comeFrom(List<String> indices, Predicate<ShardRecovery.Source> snapshot) {
+        boolean isCopying = at.cluster().ask(api -> api.existingShardStates(indices)).stream()
                 .flatMap(index -> index.copies().stream())
                 .anyMatch(copy -> copy.source().filter(snapshot).isPresent());
         return isCopying || indices.stream().anyMatch(index -> wasRecovered(index, snapshot));
@@ -95,35 +87,35 @@ record RestoredState(TargetCluster cluster, Restore restore, RestoreRecord recor
 
     /** Elasticsearch refuses every request that names one of some system indices. */
     private boolean wasRecovered(String index, Predicate<ShardRecovery.Source> snapshot) {
-        return cluster.ask(api -> api.recoveries(List.of(index)))
+        return at.cluster().ask(api -> api.recoveries(List.of(index)))
                         instanceof Outcome.Accepted<List<ShardRecovery>>(var recoveries)
                 && recoveries.stream()
                         .anyMatch(shard -> shard.source().filter(snapshot).isPresent());
     }
 
     private List<String> replaced(List<String> names) {
-        return cluster.require(api -> IndexList.of(api, names::contains)).stream()
-                .filter(index -> names.contains(index.name())
-                        && !index.uuid().equals(record.coverage().systemBefore().get(index.name())))
-                .map(IndexDetails::name)
-                .toList();
+        return names.isEmpty()
+                ? names
+                : at.cluster().require(api -> IndexList.of(api, names::contains)).stream()
+                        .filter(index -> names.contains(index.name())
+                                && !index.uuid()
+                                        .equals(record.coverage().systemBefore().get(index.name())))
+                        .map(IndexDetails::name)
+                        .toList();
     }
 
     /** The record with the indices of the restored system data streams, which older versions do not list by feature. */
     RestoreRecord withSystemStreams() {
-        if (Features.of(restore.getSpec()).isEmpty()) {
+        if (Features.of(at.spec()).isEmpty()) {
             return record;
         }
         Set<String> system = new TreeSet<>(record.coverage().system());
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
-        for (DataStreamInfo stream : cluster.ask(DataApi::dataStreams)) {
+        for (DataStreamInfo stream : at.cluster().ask(DataApi::dataStreams)) {
             if (stream.system() && system.addAll(replaced(stream.all()))) {
                 skipped.remove(stream.name());
             }
         }
-        return record.with(record.coverage().toBuilder()
-                .system(List.copyOf(system))
-                .skipped(skipped)
-                .build());
+        return record.with(coverage -> coverage.system(List.copyOf(system)).skipped(skipped));
     }
 }

@@ -12,6 +12,7 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.definition.MatchingTemplates;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
@@ -34,18 +35,18 @@ import java.util.stream.Collectors;
  * @param record the record with these indices
  * @param found the data streams that exist under the new names
  */
-record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
+public record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
 
     /**
      * Reads the restored data streams, and corrects the indices in the record by their members. It sends no request for
      * a restore without data streams.
      */
-    static RestoredStreams read(TargetCluster cluster, RestoreSpec spec, RestoreRecord record) {
-        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(spec.rename()));
+    static RestoredStreams read(RestoreRun at, RestoreRecord record, NewRestore request) {
+        IndexRenaming renamed = new IndexRenaming(Optional.ofNullable(at.spec().rename()));
         Set<String> names = record.streams().stream().map(renamed::of).collect(Collectors.toSet());
         List<DataStreamInfo> found = names.isEmpty()
                 ? List.of()
-                : cluster.ask(DataApi::dataStreams).stream()
+                : at.cluster().ask(DataApi::dataStreams).stream()
                         .filter(stream -> names.contains(stream.name()))
                         .toList();
         if (found.isEmpty()) {
@@ -55,9 +56,8 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
         Map<String, String> targets = new TreeMap<>(record.targets());
         Map<String, List<Integer>> missing = new TreeMap<>(record.missing());
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
-        // A recovery requests each index by its name too.
-        if (record.coverage().guessed() && record.recovery().isEmpty()) {
-            Set<String> requested = Set.copyOf(record.names());
+        if (record.coverage().guessed()) {
+            Set<String> requested = Set.copyOf(request.indices());
             record.targets().forEach((source, target) -> {
                 if (!requested.contains(source) && !members.contains(target)) {
                     targets.remove(source);
@@ -66,7 +66,7 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
             });
         }
         if (!Set.copyOf(targets.values()).containsAll(members)) {
-            SnapshotInfo snapshot = snapshot(cluster, record.place());
+            SnapshotInfo snapshot = snapshot(at.cluster(), record.place());
             // A member that the snapshot does not have comes from a later rollover.
             snapshot.indices().stream()
                     .filter(index -> members.contains(renamed.ofMember(index)))
@@ -77,21 +77,19 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
             skipped.keySet().removeAll(targets.keySet());
         }
         List<String> lifecycles = found.stream()
-                .filter(stream -> stream.managed() && spec.lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove)
+                .filter(stream ->
+                        stream.managed() && at.spec().lifecyclePolicies() == RestoreSpec.LifecyclePolicies.Remove)
                 .map(DataStreamInfo::name)
                 .toList();
         return new RestoredStreams(
                 record.withIndices(record.names(), targets, missing)
-                        .with(record.coverage().toBuilder()
-                                .skipped(skipped)
-                                .possible(List.of())
-                                .lifecycles(lifecycles)
-                                .build()),
+                        .with(coverage ->
+                                coverage.skipped(skipped).possible(List.of()).lifecycles(lifecycles)),
                 found);
     }
 
     /** Reports the data streams with one of these restored indices that cannot roll over, for lack of a template. */
-    static void reportMissingTemplates(
+    public static void reportMissingTemplates(
             TargetCluster cluster, List<DataStreamInfo> streams, Set<String> restored, LifecycleReport report) {
         List<String> names = streams.stream()
                 .filter(stream -> !stream.system() && stream.indices().stream().anyMatch(restored::contains))
@@ -139,6 +137,6 @@ record RestoredStreams(RestoreRecord record, List<DataStreamInfo> found) {
                                 + "/_lifecycle");
             }
         }
-        return record.with(record.coverage().toBuilder().lifecycles(disabled).build());
+        return record.with(coverage -> coverage.lifecycles(disabled));
     }
 }

@@ -13,7 +13,6 @@ import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
-import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -42,7 +41,7 @@ public record TemporaryChanges(TargetCluster cluster) {
      *
      * @param isIdle whether it is an ElasticCluster without other data
      */
-    static ClusterTuning tuningFor(RestoreRun at, StoredSettings stored, boolean isIdle) {
+    public static ClusterTuning tuningFor(RestoreRun at, StoredSettings stored, boolean isIdle) {
         Optional<String> temporary = value(stored.temporary(), RecoveryRate.SETTING);
         Optional<String> ofUser = temporary
                 .or(() -> value(stored.persistent(), RecoveryRate.SETTING))
@@ -61,14 +60,14 @@ public record TemporaryChanges(TargetCluster cluster) {
     }
 
     /** Holds the settings of the tuning. The restore also works without them, so it goes on after a refusal. */
-    static void tune(RestoreRun at, ClusterTuning tuning) {
+    public static void tune(RestoreRun at, ClusterTuning tuning) {
         SettingsHolds holds = new SettingsHolds(at.cluster());
         if (tuning.changesNothing()) {
             return;
         }
         if (!at.isExternal()) {
-            holds.add(holder(at), tuning.settings());
-        } else if (!holds.tryToAdd(holder(at), tuning.settings())) {
+            holds.add(at.holder(), tuning.settings());
+        } else if (!holds.tryToAdd(at.holder(), tuning.settings())) {
             // A managed service may accept the rate, and no key for a hold. Then only the record shows whose it is.
             tuning.changedRate()
                     .filter(rate -> !holds.read().temporary().containsKey(RecoveryRate.SETTING))
@@ -78,16 +77,11 @@ public record TemporaryChanges(TargetCluster cluster) {
     }
 
     /** Releases the settings of the tuning, also those that have no receipt. */
-    static void endTuning(RestoreRun at, ClusterTuning tuning) {
+    public static void endTuning(RestoreRun at, ClusterTuning tuning) {
         if (!tuning.changesNothing()) {
             new SettingsHolds(at.cluster())
-                    .require(settings -> settings.release(holder(at), Scope.TRANSIENT, tuning.settings()));
+                    .require(settings -> settings.release(at.holder(), Scope.TRANSIENT, tuning.settings()));
         }
-    }
-
-    /** The attempts of a recovery are one holder, so each can release what the one before has left. */
-    private static Holder holder(RestoreRun at) {
-        return at.policy().isAttempt() ? Holder.ATTEMPT : Holder.ofRate(at.restore(), at.isExternal());
     }
 
     /**
@@ -95,10 +89,10 @@ public record TemporaryChanges(TargetCluster cluster) {
      *
      * @param then runs if the indices are as before, while the cluster is still tuned
      */
-    void setBack(RestoreRun at, RestoreRecord record, Runnable then) {
-        Optional<ErrorResponse> refusal = apply(record.undo());
+    public static void setBack(RestoreRun at, RestoreRecord record, Runnable then) {
+        Optional<ErrorResponse> refusal = new TemporaryChanges(at.cluster()).apply(record.undo());
         if (refusal.isEmpty()) {
-            new RestoredIndices(cluster).blockAgain(record);
+            new RestoredIndices(at.cluster()).blockAgain(record, record.closing());
             then.run();
         }
         record.tuning().ifPresent(tuning -> endTuning(at, tuning));

@@ -18,6 +18,7 @@ import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.workflow.WaitingException;
+import dev.shardwright.cluster.recovery.plan.AttemptKind;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.recovery.plan.StandbyRule;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -491,7 +492,8 @@ class StandbySimulationTest {
                 cluster,
                 Optional.of(cluster.getStatus().clusterUUID()),
                 sites.namespace.repositories.stream().map(one -> one.resource).toList(),
-                sites.namespace.attempts.stream().map(one -> one.resource).toList());
+                sites.namespace.attempts.stream().map(one -> one.resource).toList(),
+                AttemptKind.NEW_CLUSTER);
         return StandbyRule.orElse(rule, List.of(), withoutPrimary, now).next();
     }
 

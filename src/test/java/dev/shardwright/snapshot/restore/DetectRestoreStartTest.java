@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.snapshot.restore.DetectRestoreStart.RestoreStart;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.Identity;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.RestoredIndex;
-import dev.shardwright.snapshot.restore.plan.record.RestoreStart;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.shardwright.base.workflow.StoppedException;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
 import dev.shardwright.simulation.backups.RecoveryNamespace;
-import dev.shardwright.snapshot.steps.OwnObjects;
+import dev.shardwright.snapshot.restore.controller.Purpose;
 
 /** A Restore that a cluster has created for spec.restoreFrom. */
 public final class RecoveryAttempt extends SimulatedResource<Restore, RestoreStatus> {
@@ -24,10 +24,10 @@ public final class RecoveryAttempt extends SimulatedResource<Restore, RestoreSta
         RestoreReferences references = new RestoreReferences(namespace.kubernetes);
         cleansUp = resource.isMarkedForDeletion();
         boolean hasFinished = run(run -> cleansUp
-                ? new RestoreDeletion(run, references, clusters, (deleted, what) -> {
+                ? new RestoreDeletion(Purpose.workflow(run, references, clusters), (deleted, what) -> {
                     throw new AssertionError(what);
                 })
-                : new RestoreWorkflow(run, references, clusters, new OwnObjects(namespace.kubernetes)));
+                : Purpose.workflow(run, references, clusters));
         return hasFinished && cleansUp;
     }
 

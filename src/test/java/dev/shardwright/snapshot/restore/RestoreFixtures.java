@@ -68,6 +68,8 @@ public final class RestoreFixtures {
                 inTheWay,
                 List.copyOf(inTheWay.keySet()),
                 Map.of(),
+                null,
+                null,
                 null);
     }
 

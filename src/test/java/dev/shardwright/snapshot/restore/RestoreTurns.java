@@ -3,6 +3,7 @@ package dev.shardwright.snapshot.restore;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.simulation.backups.BackupNamespace;
+import dev.shardwright.snapshot.restore.controller.Purpose;
 
 /** Runs Restores beside the other kinds. */
 public record RestoreTurns(BackupNamespace namespace) {
@@ -11,9 +12,10 @@ public record RestoreTurns(BackupNamespace namespace) {
         namespace.<Restore, RestoreStatus>run(
                 restore,
                 run -> restore.isMarkedForDeletion()
-                        ? new RestoreDeletion(run, references, namespace.clusters, (deleted, what) -> {
-                            throw new AssertionError(what);
-                        })
-                        : new RestoreWorkflow(run, references, namespace.clusters, namespace.configMaps));
+                        ? new RestoreDeletion(
+                                Purpose.workflow(run, references, namespace.clusters), (deleted, what) -> {
+                                    throw new AssertionError(what);
+                                })
+                        : Purpose.workflow(run, references, namespace.clusters));
     }
 }

@@ -8,7 +8,8 @@ import dev.shardwright.base.kubernetes.status.EventWriter;
 import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.base.workflow.reconcile.WorkflowKubernetes;
 import dev.shardwright.server.KindWorkflows;
-import dev.shardwright.snapshot.steps.OwnObjects;
+import dev.shardwright.snapshot.restore.controller.Purpose;
+import dev.shardwright.snapshot.restore.controller.RestoreReconciler;
 import java.util.Optional;
 
 /** What {@link RestoreReconciler} runs. */
@@ -23,13 +24,9 @@ public final class RestoreWorkflows {
                         || (resource.hasFinished()
                                 && FinishedWorkflow.isDone(
                                         resource, resource.getStatus().observedGeneration())),
-                () -> run -> run.resource().hasFinished()
-                        ? RestoreHistory.finished(run, references, clusters)
-                        : new RestoreWorkflow(run, references, clusters, new OwnObjects(kubernetes.api())),
+                () -> run -> Purpose.workflow(run, references, clusters).forItsStatus(),
                 Optional.of(run -> new RestoreDeletion(
-                        run,
-                        references,
-                        clusters,
+                        Purpose.workflow(run, references, clusters),
                         (resource, what) -> kubernetes.writeEvent(
                                 resource, EventWriter.Type.Warning, BackupEventReason.LeftBehind, what))));
     }

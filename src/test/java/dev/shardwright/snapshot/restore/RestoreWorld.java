@@ -18,15 +18,17 @@ import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.kubernetes.Ownership;
+import dev.shardwright.base.workflow.WorkflowRun;
 import dev.shardwright.fakes.FakeElasticsearch;
 import dev.shardwright.fakes.FakeIndex;
 import dev.shardwright.fakes.FakeSnapshot;
 import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import dev.shardwright.fakes.SimulatedOperator;
 import dev.shardwright.fakes.SimulatedResource;
+import dev.shardwright.server.KindWorkflows;
+import dev.shardwright.snapshot.restore.controller.Purpose;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import dev.shardwright.snapshot.steps.OwnObjects;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.CountsFile;
 import dev.shardwright.snapshot.verification.DocumentCount;
@@ -120,7 +122,7 @@ public class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> {
 
     /** The same for a Restore that may send several requests to restore. */
     final boolean restoreUnchecked() {
-        return run(run -> new RestoreWorkflow(run, references(), clusters(), new OwnObjects(kubernetes)));
+        return run(this::workflow);
     }
 
     /** The indices that are new in the cluster are exactly those that were verified or listed with a reason. */
@@ -204,12 +206,12 @@ public class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> {
 
     /** Runs the workflow for a Restore that has finished. */
     public final boolean complete() {
-        return run(run -> RestoreHistory.finished(run, references(), clusters()));
+        return run(run -> workflow(run).forItsStatus());
     }
 
     /** Runs the deletion workflow. */
     public final boolean delete() {
-        return run(run -> new RestoreDeletion(run, references(), clusters(), (restore, what) -> leftBehind.add(what)));
+        return run(run -> new RestoreDeletion(workflow(run), (restore, what) -> leftBehind.add(what)));
     }
 
     private TargetClusters clusters() {
@@ -236,8 +238,18 @@ public class RestoreWorld extends SimulatedResource<Restore, RestoreStatus> {
                         .build());
     }
 
-    private RestoreReferences references() {
-        return new RestoreReferences(kubernetes);
+    /** What the steps of a workflow share, for a test of one step. */
+    final RestoreRun oneRun() {
+        List<RestoreRun> runs = new ArrayList<>();
+        run(run -> {
+            runs.add(workflow(run).at);
+            return KindWorkflows.nothing();
+        });
+        return runs.getFirst();
+    }
+
+    private RestoreWorkflow workflow(WorkflowRun<Restore, RestoreStatus> run) {
+        return Purpose.workflow(run, new RestoreReferences(kubernetes), clusters());
     }
 
     /** The ConfigMap of {@link #counts}, which the Snapshot owns. */

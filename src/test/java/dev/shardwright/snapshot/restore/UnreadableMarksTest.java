@@ -3,20 +3,14 @@ package dev.shardwright.snapshot.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.workflow.FailedException;
-import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.FakeMarks;
 import dev.shardwright.snapshot.StoredSamples;
-import dev.shardwright.snapshot.restore.plan.RepeatRule;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import dev.shardwright.snapshot.restore.plan.record.RestoreFromBucketTest;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,13 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Marks that a Restore cannot read, or cannot keep in its status. */
 class UnreadableMarksTest {
     private final RestoreWorld world = new RestoreWorld(new CheckedCluster(), "includeGlobalState: true");
-    private final TargetCluster cluster = FakeMarks.in(world.cluster);
     private final RestoreRecord record = RestoreFixtures.preparing(Map.of());
-
-    private RepeatRule earlier(Restore restore) {
-        return RestoreHistory.read(
-                restore, cluster, record, RestoreFactsReader.read(cluster, record.place(), Set.of()));
-    }
 
     @ParameterizedTest
     @MethodSource("dev.shardwright.snapshot.FakeMarks#junk")
@@ -56,7 +44,7 @@ class UnreadableMarksTest {
         world.at(RestoreStatus.Step.Preparing, record);
         world.cluster.marks.put(RestoreMark.name(world.resource), junk);
 
-        assertThatThrownBy(new RestoredState(cluster, world.resource, record)::hasMark)
+        assertThatThrownBy(new RestoredState(world.oneRun(), record)::hasMark)
                 .isInstanceOf(FailedException.class)
                 .hasMessageContaining("cannot be read");
     }
@@ -66,8 +54,12 @@ class UnreadableMarksTest {
         world.cluster.marks.put("a", "small");
         world.cluster.marks.put("large", "x".repeat(5_000_000));
 
-        assertThatThrownBy(() -> earlier(world.resource))
-                .isInstanceOf(WaitingException.class)
-                .hasMessageContaining("shardwright-large");
+        world.storeTwoIndices();
+        world.stored().globalState = true;
+        world.stopAfter(30);
+
+        assertThat(world.restore()).isFalse();
+        assertThat(world.succeeded().getMessage()).contains("shardwright-large");
+        assertThat(world.status().startedAt()).isNull();
     }
 }

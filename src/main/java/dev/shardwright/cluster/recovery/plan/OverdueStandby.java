@@ -5,7 +5,6 @@ import dev.shardwright.api.RecoveryStatus;
 import dev.shardwright.api.StandbyStatus.Stage;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.cluster.plan.problems.Problem;
-import java.util.List;
 import java.util.Optional;
 
 /** Reports a standby whose repository gets no new backup. That stops neither a refresh nor a promotion. */
@@ -16,10 +15,8 @@ public final class OverdueStandby {
         if (!status.isIn(Stage.Following)) {
             return Optional.empty();
         }
-        // Refreshes are no attempts, so a failed one does not outdate the choice.
-        RecoveryRule rule = new RecoveryRule(recovery.cluster(), recovery.uuid(), recovery.repositories(), List.of());
-        return rule.repository()
-                .flatMap(rule::currentChoice)
+        return recovery.forStandby(AttemptKind.REFRESH)
+                .choice()
                 .filter(choice -> choice.overdueSince() != null)
                 .map(choice -> new Problem(
                         ConditionReason.BackupOverdue,

@@ -50,9 +50,14 @@ import java.util.stream.Collectors;
  *     and none must be restarted
  * @param repositories those of the cluster
  * @param restores those that the cluster owns
+ * @param kind that of the attempts that it starts. Only a refresh reads spec.restoreFrom.follow
  */
 public record RecoveryRule(
-        ElasticCluster cluster, Optional<String> uuid, List<SnapshotRepository> repositories, List<Restore> restores)
+        ElasticCluster cluster,
+        Optional<String> uuid,
+        List<SnapshotRepository> repositories,
+        List<Restore> restores,
+        AttemptKind kind)
         implements RecoverySteps {
     /**
      * The most attempts of a recovery. It has several, because a restore also fails if a node stops, or if the storage
@@ -103,6 +108,14 @@ public record RecoveryRule(
         public Step withPaused(Collection<Paused> left) {
             return new Step(status.withPaused(left), message, isBlocked, create);
         }
+    }
+
+    /** The rule for a standby. Each refresh is a first attempt, so earlier ones do not count. */
+    RecoveryRule forStandby(AttemptKind other) {
+        List<Restore> attempts = restores.stream()
+                .filter(restore -> !AttemptKind.isRefresh(restore))
+                .toList();
+        return new RecoveryRule(cluster, uuid, repositories, attempts, other);
     }
 
     private Phase phase() {
@@ -232,11 +245,7 @@ public record RecoveryRule(
                         .filter(choice -> !name(restore).contains(choice.request()))
                         .filter(choice -> choice.snapshot() == null
                                 || !restore.getSpec()
-                                        .equals(restore(
-                                                        name(restore),
-                                                        choice,
-                                                        from(),
-                                                        repository.getSpec().readOnly())
+                                        .equals(restore(name(restore), choice, repository)
                                                 .getSpec())))
                 .isPresent();
     }
@@ -283,11 +292,16 @@ public record RecoveryRule(
      * The choice of the repository for this request; empty if it has not been read since the last attempt. Only a
      * successful read counts: a repository that cannot be read is never taken as empty.
      */
-    Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
+    private Optional<RecoveryChoice> currentChoice(SnapshotRepository repository) {
         return RecoveryChoice.in(repository)
                 .filter(choice -> uuid.isPresent()
                         && RecoveryState.request(uuid.get(), from()).equals(choice.request())
                         && Objects.requireNonNullElse(choice.failedAttempts(), failedAttempts()) == failedAttempts());
+    }
+
+    /** The current choice of the repository that spec.restoreFrom names. */
+    Optional<RecoveryChoice> choice() {
+        return repository().flatMap(this::currentChoice);
     }
 
     private Step choose(SnapshotRepository repository) {
@@ -357,8 +371,7 @@ public record RecoveryRule(
                 return new Step(
                         status(State.Restoring, name, "starting the restore of snapshot " + choice.snapshot()),
                         false,
-                        Optional.of(restore(
-                                name, choice, from(), repository.getSpec().readOnly())));
+                        Optional.of(restore(name, choice, repository)));
             }
             if (attempt == ATTEMPTS || !mayPassNextTime(failed.get(), choice, repository)) {
                 return step(State.Waiting, name, failure(failed.get(), choice, from()), true);
@@ -411,7 +424,9 @@ public record RecoveryRule(
                 .withRemedy(Remedies.kubectl(failed, "To try again", "delete", "esrestore", name(failed)));
     }
 
-    private Restore restore(String name, RecoveryChoice choice, RestoreFrom from, boolean isCopy) {
+    private Restore restore(String name, RecoveryChoice choice, SnapshotRepository repository) {
+        RestoreFrom from = from();
+        boolean isCopy = repository.getSpec().readOnly();
         Restore restore = new Restore();
         boolean isIsolated = Labels.isTrue(cluster, Labels.ISOLATED);
         String leftOut = choice.featureStates().stream()
@@ -497,7 +512,8 @@ public record RecoveryRule(
     }
 
     private RestoreFrom from() {
-        return cluster.getSpec().restoreFrom();
+        RestoreFrom from = cluster.getSpec().restoreFrom();
+        return from == null || kind == AttemptKind.REFRESH ? from : from.withoutFollow();
     }
 
     Optional<SnapshotRepository> repository() {

@@ -29,12 +29,14 @@ record Refreshes(List<Restore> restores, Optional<StandbyStatus> recorded) {
     private static final int MOST_DOUBLINGS = 8;
 
     Stream<Restore> all() {
-        return restores.stream().filter(Restore::refreshesStandby);
+        return restores.stream().filter(AttemptKind::isRefresh);
     }
 
     /** The attempts of the promotion. */
     List<Restore> others() {
-        return restores.stream().filter(restore -> !restore.refreshesStandby()).toList();
+        return restores.stream()
+                .filter(restore -> !AttemptKind.isRefresh(restore))
+                .toList();
     }
 
     Optional<Restore> last() {

@@ -53,11 +53,7 @@ public final class StandbyRule implements RecoverySteps {
         this.stage = stage;
         this.refreshes = refreshes;
         this.now = now;
-        this.recovery = new RecoveryRule(
-                stage == Stage.Following ? cluster : withoutFollow(cluster),
-                all.uuid(),
-                all.repositories(),
-                refreshes.others());
+        this.recovery = all.forStandby(stage == Stage.Following ? AttemptKind.REFRESH : AttemptKind.PROMOTION);
         this.data = refreshes
                 .status(stage)
                 .withUnusable(withoutPrimary.stream().limit(MOST_UNUSABLE).toList());
@@ -86,12 +82,13 @@ public final class StandbyRule implements RecoverySteps {
         if (!hasBegun
                 && !stages.contains(Stage.Following.name())
                 && !(follows && rule.restores().isEmpty())) {
-            return follows
-                    ? new RecoveryRule(withoutFollow(cluster), rule.uuid(), rule.repositories(), rule.restores())
-                    : rule;
+            return rule;
         }
         // The removal of all of spec.restoreFrom is no promotion, because a revert in Git removes it too.
-        boolean promotes = hasBegun || isAskedAsIs(cluster) || hasNamedSnapshot(rule) || (from.isPresent() && !follows);
+        boolean promotes = hasBegun
+                || isAskedAsIs(cluster)
+                || hasNamedSnapshot(rule.forStandby(AttemptKind.REFRESH))
+                || (from.isPresent() && !follows);
         return new StandbyRule(
                 rule,
                 promotes ? Stage.Promoting : Stage.Following,
@@ -103,10 +100,7 @@ public final class StandbyRule implements RecoverySteps {
     /** Whether the repository lists the snapshot that a user has named for the promotion. Until then, the user can take it back. */
     private static boolean hasNamedSnapshot(RecoveryRule rule) {
         return PromotedSnapshot.of(rule.cluster()).isPresent()
-                && rule.repository()
-                        .flatMap(rule::currentChoice)
-                        .map(RecoveryChoice::snapshot)
-                        .isPresent();
+                && rule.choice().map(RecoveryChoice::snapshot).isPresent();
     }
 
     /** Whether a user has asked to serve what is there. The UUID keeps that from applying to a later cluster. */
@@ -115,13 +109,6 @@ public final class StandbyRule implements RecoverySteps {
                 .filter(uuid -> cluster.getStatus() != null
                         && uuid.equals(cluster.getStatus().clusterUUID()))
                 .isPresent();
-    }
-
-    private static ElasticCluster withoutFollow(ElasticCluster cluster) {
-        RestoreFrom from = cluster.getSpec().restoreFrom();
-        return cluster.withSpec(ElasticClusterSpecBuilder.builder(cluster.getSpec())
-                .restoreFrom(from == null ? null : from.withoutFollow())
-                .build());
     }
 
     @Override
@@ -154,17 +141,14 @@ public final class StandbyRule implements RecoverySteps {
         return stage == Stage.Following && refreshes.failures() >= FAILURES_UNTIL_STALLED;
     }
 
-    private Optional<RecoveryChoice> choice() {
-        return recovery.repository().flatMap(recovery::currentChoice);
-    }
-
     /** The stop if the repository is empty, or a fact speaks against its newest backup. An attempt that has begun goes on. */
     private Optional<Step> withoutSnapshot() {
         if (refreshes.others().stream()
                 .anyMatch(attempt -> !attempt.hasFinished() || RecoveryRule.hasSucceeded(attempt))) {
             return Optional.empty();
         }
-        return choice().filter(choice -> choice.snapshot() == null)
+        return recovery.choice()
+                .filter(choice -> choice.snapshot() == null)
                 .map(choice -> RecoveryRule.isEmpty(choice)
                         ? "SnapshotRepository "
                                 + cluster.getSpec()
@@ -373,7 +357,8 @@ public final class StandbyRule implements RecoverySteps {
         Stream<Restore> running = refreshes.running().stream()
                 .filter(refresh -> isCancelled()
                         || (recovery.progress(refresh).isBlocked()
-                                && choice().filter(choice ->
+                                && recovery.choice()
+                                        .filter(choice ->
                                                 !refresh.getSpec().snapshot().equals(choice.snapshot()))
                                         .isPresent()));
         boolean isPromoted = refreshes.others().stream().anyMatch(RecoveryRule::hasSucceeded);

@@ -7,6 +7,7 @@ import dev.shardwright.base.elasticsearch.selection.Expressions;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
+import dev.shardwright.snapshot.restore.plan.record.Coverage;
 import dev.shardwright.snapshot.restore.plan.record.CoverageBuilder;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
@@ -103,17 +104,17 @@ public record MarkedChangesRule(
             }
         });
 
-        Optional<ClusterTuning> tuning = marked.tuning().map(all -> all.onlyOf(spec));
+        Optional<ClusterTuning> tuning = marked.tuning().map(all -> all.onlyOf(spec, Set.of()));
         marked.tuning().stream()
                 .flatMap(all -> all.settings().keySet().stream())
                 .filter(key -> !tuning.orElseThrow().settings().containsKey(key))
                 .forEach(key -> refused.add("the transient setting " + key));
+        Coverage more = CoverageBuilder.builder()
+                .tuning(tuning.orElse(null))
+                .replacement(replacement.orElse(null))
+                .build();
         return new Accepted(
-                new RestoreRecord(place, List.of(), targets, inTheWay, marked.closing(), null, made)
-                        .with(CoverageBuilder.builder()
-                                .tuning(tuning.orElse(null))
-                                .replacement(replacement.orElse(null))
-                                .build()),
+                new RestoreRecord(place, List.of(), targets, inTheWay, marked.closing(), null, made, null, more),
                 refused);
     }
 

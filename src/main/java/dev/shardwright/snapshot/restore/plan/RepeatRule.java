@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides whether a Restore without a status has run before. The same Restore overwrites once. It has no side effects.
+ * Decides whether a Restore without a status has run before. The same Restore overwrites once: if Argo CD creates
+ * the Restore back-to-monday again, its mark in the cluster keeps the writes since then. It has no side effects.
  *
  * @param place the cluster, and the snapshot that it would restore now
  * @param marks the marks of the cluster
@@ -29,6 +30,7 @@ import java.util.Optional;
  */
 public record RepeatRule(
         Restore restore,
+        RestoreTerms terms,
         RestoreRecord.SnapshotLocation place,
         Map<String, String> marks,
         boolean isHarmless,
@@ -92,9 +94,9 @@ public record RepeatRule(
                     + ". It is not repeated: check the indices and their settings" + AGAIN));
         }
         if (own.content() instanceof Stored.Value<RestoreMark>(var mark)) {
-            // A recovery that has not succeeded has served no client, and its indices are removed.
+            // After a failure, a Restore that has nothing to lose can run again.
             Refusal why = marked(mark);
-            return !RestoreUse.isAttempt(restore) || why.reason() == RestoreReason.AlreadyRestored
+            return !terms.hasNothingToLose() || why.reason() == RestoreReason.AlreadyRestored
                     ? Optional.of(why)
                     : Optional.empty();
         }

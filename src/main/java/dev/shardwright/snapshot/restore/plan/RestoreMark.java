@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
-import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
@@ -49,16 +48,6 @@ public record RestoreMark(
                 spec.rename());
     }
 
-    /**
-     * Whether this Restore gets a mark. Those of drills, Migrations and the refreshes of standbys do not: these create
-     * many Restores, and each of them only once.
-     */
-    public static boolean isNeeded(Restore restore) {
-        return (RestoreUse.isAttempt(restore) && !restore.refreshesStandby())
-                || restore.getMetadata().getOwnerReferences().stream()
-                        .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP + "/"));
-    }
-
     public static RestoreMark running(RestoreStatus status, RestoreRecord record) {
         return new RestoreMark(
                 record.place().snapshot(), status.startedAt(), null, record.withMarks(null), null, null, null);
@@ -77,11 +66,6 @@ public record RestoreMark(
                 allIndices ? true : null,
                 (allIndices && !spec.indices().isEmpty()) ? true : null,
                 status.leftOut().isEmpty() ? null : true);
-    }
-
-    /** This mark, with the record if it is of a failed attempt of a recovery. The next attempt needs that record. */
-    public RestoreMark forNextAttempt(Restore restore, RestoreRecord last) {
-        return RestoreUse.isAttempt(restore) && !succeeded ? failedWith(last.withMarks(null)) : this;
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.shardwright.api.snapshot.Preflight;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreRefusal;
-import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.api.snapshot.RestoreStatusBuilder;
@@ -27,11 +26,8 @@ import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.SampleComparison;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.Coverage;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
-import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord.SnapshotLocation;
-import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.steps.TransferProgress;
 import dev.shardwright.snapshot.verification.Counts;
@@ -55,26 +51,15 @@ public final class RestoreStatusFactory {
             "This Restore has ended, so a change of its spec has no effect: apply a Restore with another name";
 
     private final Restore resource;
+    private final RestoreTerms terms;
     private final RestoreStatus before;
     private final Optional<SnapshotLocation> place;
     private final Instant now;
 
-    /** Creates a factory that keeps the snapshot and the cluster that the status has, if there is one. */
-    public RestoreStatusFactory(Restore resource, Instant now) {
-        this(resource, Optional.empty(), now);
-    }
-
-    /**
-     * Creates a factory that writes this place into the status.
-     *
-     * @param place the snapshot and the cluster
-     */
-    public RestoreStatusFactory(Restore resource, SnapshotLocation place, Instant now) {
-        this(resource, Optional.of(place), now);
-    }
-
-    private RestoreStatusFactory(Restore resource, Optional<SnapshotLocation> place, Instant now) {
+    /** Creates a factory that writes this place into the status. Without one, the status keeps the place that it has. */
+    public RestoreStatusFactory(Restore resource, RestoreTerms terms, Optional<SnapshotLocation> place, Instant now) {
         this.resource = resource;
+        this.terms = terms;
         this.before = Optional.ofNullable(resource.getStatus()).orElseGet(RestoreStatus::none);
         this.place = place;
         this.now = now;
@@ -104,7 +89,7 @@ public final class RestoreStatusFactory {
     }
 
     private RestoreStatus refused(Preflight preflight, Reason reason, Message message, RestoreRefusal refusal) {
-        RestoreStatusBuilder ended = end().preflight(preflight).refusal(RestoreUse.isOfUser(resource) ? refusal : null);
+        RestoreStatusBuilder ended = end().preflight(preflight).refusal(terms.isOfUser() ? refusal : null);
         return with(ended, "False", reason, beforeTheStart(message));
     }
 
@@ -113,7 +98,7 @@ public final class RestoreStatusFactory {
     }
 
     /** The status after the preflight check: the Restore has finished, or the restore is about to start. */
-    public RestoreStatus checked(PreflightCheck.Result result, boolean dryRun) {
+    public RestoreStatus checked(PreflightCheck.Result result) {
         if (!result.obstacles().isEmpty()) {
             return refused(
                     result.preflight(),
@@ -125,7 +110,9 @@ public final class RestoreStatusFactory {
                                     .toList()),
                     refusalRule().of(result.obstacles()));
         }
-        return dryRun ? dryRun(result.preflight()) : aboutToStart(result.preflight(), result.record());
+        return resource.getSpec().dryRun()
+                ? dryRun(result.preflight())
+                : aboutToStart(result.preflight(), result.record());
     }
 
     /** The Restore was created again, and does not restore. It only sets back what an interrupted run has left. */
@@ -153,7 +140,7 @@ public final class RestoreStatusFactory {
      * accepts such a change, because the Restore has never started.
      */
     private Message beforeTheStart(Message message) {
-        return RestoreUse.isOfUser(resource) ? message.withAdvice(RUNS_ONCE) : message;
+        return terms.isOfUser() ? message.withAdvice(RUNS_ONCE) : message;
     }
 
     /** The status of a finished Restore for its current spec. A dry run is no success if the spec now asks for the data. */
@@ -187,11 +174,6 @@ public final class RestoreStatusFactory {
                         + (record.coverage().onlyState()
                                 ? state()
                                 : Plural.of(preflight.indices(), "index", "indices")));
-    }
-
-    /** The current status with another record. */
-    public RestoreStatus recorded(RestoreRecord record) {
-        return before.toBuilder().record(record.text()).build();
     }
 
     /** Elasticsearch has started the restore. */
@@ -268,28 +250,19 @@ public final class RestoreStatusFactory {
         return with(at(Step.PuttingBack), "False", reason, message);
     }
 
-    /** The documents match, and the settings are being set back. */
-    public RestoreStatus compared(VerificationResult result) {
-        return with(at(Step.PuttingBack).verification(result), UNKNOWN, RestoreReason.PuttingBack, lastStep());
+    /** The documents match, and the last step follows. */
+    public RestoreStatus compared(VerificationResult result, String lastStep) {
+        return with(at(Step.PuttingBack).verification(result), UNKNOWN, RestoreReason.PuttingBack, lastStep);
     }
 
-    /** The status of a promotion that takes over the result and the record of this refresh, and does only the last step. */
-    public RestoreStatus continuing(RestoreStatus refresh) {
-        RestoreStatusBuilder last = refresh.toBuilder()
+    /** The Restore takes over the result and the record of this earlier one, and does only the last step. */
+    public RestoreStatus continuing(RestoreStatus earlier, String why) {
+        RestoreStatusBuilder last = earlier.toBuilder()
                 .step(Step.PuttingBack)
                 .startedAt(Timestamps.text(now))
                 .finishedAt(null)
                 .duration(null);
-        return with(last, UNKNOWN, RestoreReason.PuttingBack, "the standby already has this snapshot");
-    }
-
-    private String lastStep() {
-        if (RestoreUse.deletesIndices(resource)) {
-            return "deleting the restored copies";
-        }
-        return resource.getSpec().conflict() == RestoreSpec.Conflict.Replace
-                ? "putting the restored indices in place"
-                : "setting the index settings back";
+        return with(last, UNKNOWN, RestoreReason.PuttingBack, why);
     }
 
     /** The documents do not match or could not be compared, and the settings are being set back. */
@@ -298,30 +271,36 @@ public final class RestoreStatusFactory {
     }
 
     /**
+     * The parts of the result that depend on the workflow.
+     *
+     * @param indices the names by which clients find the restored indices
+     * @param details sentences that follow these names
+     * @param whyNotCompared why the spec asks for no comparison, if it does not
+     * @param last the end of the message, also after a failure
+     */
+    public record ResultText(List<String> indices, String details, String whyNotCompared, Message last) {
+        public static ResultText of(RestoreRecord record) {
+            return new ResultText(record.targetNames(), "", "spec.verification is None", Message.NONE);
+        }
+    }
+
+    /**
      * The Restore has finished. It is only verified if the status contains a successful comparison.
      *
      * @param expected the expected counts; empty if they are not known
      */
-    public RestoreStatus ended(RestoreRecord record, Optional<Counts> expected) {
+    public RestoreStatus ended(RestoreRecord record, Optional<Counts> expected, ResultText text) {
         String duration = Timestamps.parse(before.startedAt())
                 .map(start -> TransferProgress.format(Duration.between(start, now)))
                 .orElse(null);
-        RestoreStatusBuilder ended = end().duration(duration)
-                .overridden(record.recovery().stream()
-                        .flatMap(changes -> changes.overridden().stream())
-                        .limit(1000)
-                        .toList())
-                .leftOut(record.leftOut().stream().limit(200).toList());
+        RestoreStatusBuilder ended = end().duration(duration);
         if (failed().isPresent()) {
             Condition failure = failed().get();
             return with(
                     ended,
                     "False",
                     failure::getReason,
-                    withLifecycles(record, Message.of(failure).followedBy(afterReplacement(record))));
-        }
-        if (resource.refreshesStandby()) {
-            ended.record(record.text()); // A promotion can continue it.
+                    withLifecycles(record, Message.of(failure).followedBy(text.last())));
         }
         if (resource.getSpec().verification() == Verification.None) {
             return with(
@@ -332,17 +311,15 @@ public final class RestoreStatusFactory {
                             record,
                             Message.of("restored " + Plural.of(record.targets().size(), "index", "indices")
                                             + ". The documents were not compared, because "
-                                            + (RestoreUse.isAttempt(resource)
-                                                    ? "the snapshot has no document counts"
-                                                    : "spec.verification is None"))
-                                    .followedBy(remarks(record, expected))));
+                                            + text.whyNotCompared())
+                                    .followedBy(remarks(record, expected, text))));
         }
         VerificationResult result = before.verification();
         if (result == null || result.differing() != 0) {
             return with(ended, "False", RestoreReason.NotCounted, "restored, but the documents were not compared");
         }
         String notCompared = notCompared(result, record);
-        Message rest = remarks(record, expected).followedBy(afterReplacement(record));
+        Message rest = remarks(record, expected, text).followedBy(text.last());
         if (record.coverage().onlyState()) {
             return with(
                     ended,
@@ -386,14 +363,6 @@ public final class RestoreStatusFactory {
                 "jsonpath={.status.lifecycles.resume}"));
     }
 
-    /** Where the documents of the existing indices are now. */
-    private Message afterReplacement(RestoreRecord record) {
-        if (!before.replaced().isEmpty()) {
-            return new Commands(record.place(), resource.getMetadata().getNamespace()).describe(before.replaced());
-        }
-        return record.replacement().isPresent() && hasFailed() ? Message.of("Nothing was replaced") : Message.NONE;
-    }
-
     private String state() {
         List<String> parts = new ArrayList<>();
         List<String> features = Features.of(resource.getSpec());
@@ -417,25 +386,18 @@ public final class RestoreStatusFactory {
     }
 
     /** What a user must know about the restore in addition to the comparison. */
-    private Message remarks(RestoreRecord record, Optional<Counts> expected) {
+    private Message remarks(RestoreRecord record, Optional<Counts> expected, ResultText text) {
         Coverage coverage = record.coverage();
         Map<String, Mount> mounts =
                 MountCheck.of(record.targets().keySet(), expected).mounts();
         String source = "From snapshot " + record.place().snapshot()
                 + (before.snapshotTime() == null ? "" : " of " + before.snapshotTime())
-                + (record.targets().isEmpty()
-                        ? ""
-                        : ": "
-                                + ShortList.of(
-                                        record.replacement()
-                                                .map(Replacement::names)
-                                                .orElseGet(record::targetNames),
-                                        LISTED))
-                + record.recovery().map(RecoveryChanges::describe).orElse("")
+                + (record.targets().isEmpty() ? "" : ": " + ShortList.of(text.indices(), LISTED))
+                + text.details()
                 + (before.choice() == null ? "" : ". " + before.choice())
                 + (coverage.skipped().isEmpty() ? "" : ". Not restored: " + coverage.describeSkipped())
                 + (mounts.isEmpty() ? "" : ". Note that " + Mount.describe(mounts))
-                + (coverage.lifecycles().isEmpty() || RestoreUse.isOfUser(resource)
+                + (coverage.lifecycles().isEmpty() || terms.isOfUser()
                         ? ""
                         : ". The lifecycle of these data streams is disabled: " + ShortList.of(coverage.lifecycles()));
         return coverage.explainedWarnings().stream()

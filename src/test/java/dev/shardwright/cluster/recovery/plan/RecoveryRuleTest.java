@@ -59,7 +59,9 @@ class RecoveryRuleTest {
     }
 
     private RecoveryRule.Step next(SnapshotRepository repository) {
-        return new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores).next();
+        return new RecoveryRule(
+                        cluster, Optional.of(Fixtures.UUID), List.of(repository), restores, AttemptKind.NEW_CLUSTER)
+                .next();
     }
 
     private void end(RecoveryRule.Step step, String status, String reason) {
@@ -103,7 +105,8 @@ class RecoveryRuleTest {
                 cluster,
                 Optional.of(Fixtures.UUID),
                 List.of(repository(readOnly, "ClusterRestoring", "snapshots: 0")),
-                restores);
+                restores,
+                AttemptKind.NEW_CLUSTER);
 
         RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(volume));
 
@@ -141,7 +144,8 @@ class RecoveryRuleTest {
                 spec: {clusterRef: {name: es}, readOnly: %s, succeeds: lost}
                 status: {recovery: {request: "%s", observedGeneration: 1, %s}}
                 """.formatted(readOnly, RecoveryState.request(Fixtures.UUID), answer), SnapshotRepository.class);
-        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores);
+        RecoveryRule rule = new RecoveryRule(
+                cluster, Optional.of(Fixtures.UUID), List.of(repository), restores, AttemptKind.NEW_CLUSTER);
 
         RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(released(claim)));
 
@@ -167,7 +171,8 @@ class RecoveryRuleTest {
         repository.setSpec(Serialization.unmarshal(
                 "{\"clusterRef\": {\"name\": \"es\"}, \"fs\": {\"location\": \"/backups\"}}",
                 SnapshotRepositorySpec.class));
-        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), restores);
+        RecoveryRule rule = new RecoveryRule(
+                cluster, Optional.of(Fixtures.UUID), List.of(repository), restores, AttemptKind.NEW_CLUSTER);
 
         RecoveryRule.Step step = rule.unlessVolumesAreNewer(rule.next(), () -> List.of(released(claim)));
 
@@ -245,7 +250,12 @@ class RecoveryRuleTest {
                 .allSatisfy(repository ->
                         assertThat(next(repository).status().state()).isEqualTo(State.Waiting));
         SnapshotRepository forLostCluster = repository(false, "ClusterRestoring", "snapshots: 0");
-        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.OTHER_UUID), List.of(forLostCluster), restores)
+        assertThat(new RecoveryRule(
+                                cluster,
+                                Optional.of(Fixtures.OTHER_UUID),
+                                List.of(forLostCluster),
+                                restores,
+                                AttemptKind.NEW_CLUSTER)
                         .next()
                         .status()
                         .state())
@@ -311,7 +321,8 @@ class RecoveryRuleTest {
         SnapshotRepository other = repository(false, reason, "");
         other.getMetadata().setName("archive");
         List<SnapshotRepository> both = List.of(other, repository(false, "ClusterRestoring", FOUND));
-        RecoveryRule rule = new RecoveryRule(cluster, Optional.of(Fixtures.UUID), both, restores);
+        RecoveryRule rule =
+                new RecoveryRule(cluster, Optional.of(Fixtures.UUID), both, restores, AttemptKind.NEW_CLUSTER);
         assertThat(rule.next().create().isPresent()).isEqualTo(starts);
     }
 
@@ -367,7 +378,9 @@ class RecoveryRuleTest {
         cluster = cluster(field);
         SnapshotRepository read = repository(false, "ClusterRestoring", FOUND.replace("new", snapshot));
 
-        assertThat(new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(read), restores).obsolete())
+        assertThat(new RecoveryRule(
+                                cluster, Optional.of(Fixtures.UUID), List.of(read), restores, AttemptKind.NEW_CLUSTER)
+                        .obsolete())
                 .hasSize(deleted);
     }
 

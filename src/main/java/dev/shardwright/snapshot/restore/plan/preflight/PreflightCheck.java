@@ -54,13 +54,15 @@ public final class PreflightCheck {
     /**
      * The result of the check.
      *
+     * @param facts what the cluster and the repository have shown
      * @param preflight the result for the status
      * @param obstacles the problems; if there are none, the restore can start
      * @param record what the restore would do
      */
-    public record Result(Preflight preflight, List<Obstacle> obstacles, RestoreRecord record) {
+    public record Result(RestoreFacts facts, Preflight preflight, List<Obstacle> obstacles, RestoreRecord record) {
         public Result with(List<Obstacle> all, List<String> moreNotes) {
             return new Result(
+                    facts,
                     PreflightBuilder.builder(preflight)
                             .obstacles(all.stream().map(Obstacle::message).toList())
                             .notes(Stream.concat(preflight.notes().stream(), moreNotes.stream())
@@ -68,6 +70,18 @@ public final class PreflightCheck {
                             .build(),
                     all,
                     record);
+        }
+
+        public Result with(List<Obstacle> all) {
+            return with(all, List.of());
+        }
+
+        public Result with(RestoreRecord other) {
+            return new Result(facts, preflight, obstacles, other);
+        }
+
+        public boolean hasPassed() {
+            return obstacles.isEmpty();
         }
 
         /** Whether the restore would be possible with other nodes. */
@@ -284,6 +298,6 @@ public final class PreflightCheck {
                 obstacles.stream().map(Obstacle::message).toList(),
                 notes,
                 unwritableAliases.stream().limit(FIRST).toList());
-        return new Result(preflight, obstacles, record);
+        return new Result(facts, preflight, obstacles, record);
     }
 }

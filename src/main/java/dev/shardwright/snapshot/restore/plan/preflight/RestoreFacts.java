@@ -10,6 +10,7 @@ import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.ServerIdentity;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.snapshot.verification.MemberNames;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param mounted the indices of the snapshot that its notes call mounted
  * @param leftOut the indices and data streams that a recovery goes on without
  */
+@RecordBuilder
 public record RestoreFacts(
         Optional<SnapshotInfo> snapshot,
         StoredSize size,
@@ -44,34 +46,19 @@ public record RestoreFacts(
         Set<String> leftOut) {
 
     public RestoreFacts without(Set<String> names) {
-        return new RestoreFacts(
-                snapshot,
-                size,
-                server,
-                indices,
-                unreadable,
-                streams,
-                aliases,
-                capacity,
-                features,
-                mounted,
-                Set.copyOf(names));
+        return RestoreFactsBuilder.builder(this).leftOut(Set.copyOf(names)).build();
     }
 
     /** The facts if the cluster did not have these indices. */
     public RestoreFacts ignoring(Set<String> names) {
-        return new RestoreFacts(
-                snapshot,
-                size,
-                server,
-                indices.stream().filter(index -> !names.contains(index.name())).toList(),
-                unreadable,
-                streams,
-                aliases.stream().filter(alias -> !names.contains(alias.index())).toList(),
-                capacity,
-                features,
-                mounted,
-                leftOut);
+        return RestoreFactsBuilder.builder(this)
+                .indices(indices.stream()
+                        .filter(index -> !names.contains(index.name()))
+                        .toList())
+                .aliases(aliases.stream()
+                        .filter(alias -> !names.contains(alias.index()))
+                        .toList())
+                .build();
     }
 
     /** The names of all indices of the cluster. */

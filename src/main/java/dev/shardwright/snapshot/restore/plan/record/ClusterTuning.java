@@ -3,11 +3,11 @@ package dev.shardwright.snapshot.restore.plan.record;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
-import dev.shardwright.snapshot.recovery.RecoveryPause;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -25,19 +25,10 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
                 .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()));
     }
 
-    /** The part that a Restore with this spec can have set. */
-    public ClusterTuning onlyOf(RestoreSpec spec) {
+    /** The part that a Restore with this spec can have set: its rate, and these other settings. */
+    public ClusterTuning onlyOf(RestoreSpec spec, Set<String> others) {
         Map<String, String> own = new TreeMap<>(settings);
-        own.entrySet().removeIf(setting -> !isRateOf(spec, setting));
-        return new ClusterTuning(own, rate, false);
-    }
-
-    /** The part that an attempt of a recovery can have set. */
-    public ClusterTuning onlyOfRecovery(RestoreSpec spec) {
-        Map<String, String> own = new TreeMap<>(settings);
-        own.entrySet()
-                .removeIf(setting ->
-                        !isRateOf(spec, setting) && !RecoveryPause.ONLY_PRIMARIES.containsKey(setting.getKey()));
+        own.entrySet().removeIf(setting -> !isRateOf(spec, setting) && !others.contains(setting.getKey()));
         return new ClusterTuning(own, rate, false);
     }
 

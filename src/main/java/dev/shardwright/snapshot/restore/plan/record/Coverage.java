@@ -1,6 +1,7 @@
 package dev.shardwright.snapshot.restore.plan.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.Remedy;
 import dev.shardwright.base.kubernetes.Message;
@@ -28,12 +29,12 @@ import java.util.TreeMap;
  * @param lifecycles the new names of the data streams whose lifecycle is disabled
  * @param carried the counts from the metadata of the snapshot, if there are no others
  * @param tuning the temporary changes of the cluster; null if its settings are not known
- * @param recovery null unless it is an attempt of a recovery
+ * @param recovery the record of the workflow that recovers, which only it reads; otherwise null
  * @param warnings the {@link SideEffects} that the result names
  * @param remedies the commands in the warnings
  * @param keptSettings the settings that overwritten indices get back, by index
  * @param policies the ILM policies that the indices no longer show, by their names after the restore
- * @param replacement null unless existing indices are replaced. The targets of the record are then temporary names
+ * @param replacement the record of the workflow that replaces; otherwise null. The targets are then temporary names
  * @param aliases null if spec.includeAliases decides, or the cluster has no aliases
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -50,7 +51,7 @@ public record Coverage(
         List<String> lifecycles,
         List<CarriedCounts.Group> carried,
         ClusterTuning tuning,
-        RecoveryChanges recovery,
+        @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode recovery,
         List<String> warnings,
         List<Remedy> remedies,
         Map<String, Map<String, String>> keptSettings,

@@ -43,10 +43,6 @@ public record Replacement(String id, Map<String, Existing> indices, Boolean conc
         indices = Collections.unmodifiableMap(new TreeMap<>(indices));
     }
 
-    public Replacement(String id, Map<String, Existing> indices) {
-        this(id, indices, true);
-    }
-
     /**
      * An index as it was before the restore.
      *

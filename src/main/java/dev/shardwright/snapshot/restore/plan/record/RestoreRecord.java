@@ -6,7 +6,6 @@ import dev.shardwright.api.ClusterRef;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.External;
 import dev.shardwright.api.HasCluster;
-import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.api.snapshot.SnapshotRepositorySpec;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -58,19 +58,8 @@ public record RestoreRecord(
         more = Coverage.PLAIN.equals(more) ? null : more;
     }
 
-    public RestoreRecord(
-            SnapshotLocation place,
-            List<String> names,
-            Map<String, String> targets,
-            Map<String, Identity> inTheWay,
-            List<String> closing,
-            Map<String, List<Integer>> missing,
-            Map<String, RestoredIndex> made) {
-        this(place, names, targets, inTheWay, closing, missing, made, null, null);
-    }
-
     public static RestoreRecord withoutIndices(SnapshotLocation place) {
-        return new RestoreRecord(place, List.of(), Map.of(), Map.of(), List.of(), null, null);
+        return new RestoreRecord(place, List.of(), Map.of(), Map.of(), List.of(), null, null, null, null);
     }
 
     public RestoreRecord withMarks(Map<String, String> others) {
@@ -109,7 +98,7 @@ public record RestoreRecord(
     public RestoreRecord withPolicies(Map<String, ManagedBy> added) {
         Map<String, ManagedBy> all = new TreeMap<>(coverage().policies());
         all.putAll(added);
-        return with(coverage().toBuilder().policies(all).build());
+        return with(coverage -> coverage.policies(all));
     }
 
     public RestoreRecord withWarning(String warning) {
@@ -117,25 +106,13 @@ public record RestoreRecord(
     }
 
     public RestoreRecord withWarning(Message warning) {
-        return with(coverage().toBuilder()
-                .warnings(Stream.concat(coverage().warnings().stream(), Stream.of(warning.text()))
-                        .distinct()
-                        .toList())
-                .remedies(Stream.concat(coverage().remedies().stream(), warning.remedies().stream())
-                        .distinct()
-                        .toList())
-                .build());
-    }
-
-    /** The record that sets these blocks on an index at its end. */
-    public RestoreRecord keepingBlocks(String index, List<String> blocks) {
-        Map<String, Map<String, String>> kept = new TreeMap<>(coverage().keptSettings());
-        for (String block : blocks) {
-            Map<String, String> settings = new TreeMap<>(kept.getOrDefault(index, Map.of()));
-            settings.put(block, "true");
-            kept.put(index, settings);
-        }
-        return with(coverage().toBuilder().keptSettings(kept).build());
+        return with(
+                coverage -> coverage.warnings(Stream.concat(coverage().warnings().stream(), Stream.of(warning.text()))
+                                .distinct()
+                                .toList())
+                        .remedies(Stream.concat(coverage().remedies().stream(), warning.remedies().stream())
+                                .distinct()
+                                .toList()));
     }
 
     /** The blocks that an index gets at the end. */
@@ -143,28 +120,6 @@ public record RestoreRecord(
         return coverage().keptSettings().getOrDefault(index, Map.of()).keySet().stream()
                 .filter(key -> key.startsWith("index.blocks."))
                 .toList();
-    }
-
-    public Optional<RecoveryChanges> recovery() {
-        return Optional.ofNullable(coverage().recovery());
-    }
-
-    /** The hidden indices that a recovery can do without, each with the name by which it is requested. */
-    public Map<String, String> dispensable() {
-        return recovery().map(RecoveryChanges::hidden).orElse(Map.of());
-    }
-
-    public List<LeftOut> leftOut() {
-        return recovery().map(RecoveryChanges::leftOut).orElse(List.of());
-    }
-
-    /** Whether the features were restored before this record was written. */
-    public boolean followsFeatures() {
-        return recovery().filter(changes -> !changes.features().isEmpty()).isPresent();
-    }
-
-    public RestoreRecord with(RecoveryChanges changes) {
-        return with(coverage().toBuilder().recovery(changes).build());
     }
 
     /** Whether the restore has created this index, also if its content was restored again since. */
@@ -175,6 +130,10 @@ public record RestoreRecord(
 
     public RestoreRecord with(Coverage other) {
         return new RestoreRecord(place, names, targets, inTheWay, closing, missing, made, marks, other);
+    }
+
+    public RestoreRecord with(UnaryOperator<CoverageBuilder> change) {
+        return with(change.apply(coverage().toBuilder()).build());
     }
 
     public RestoreRecord withIndices(
@@ -292,6 +251,10 @@ public record RestoreRecord(
 
         public SnapshotLocation with(String other) {
             return new SnapshotLocation(clusterRef, external, repository, other);
+        }
+
+        public String describe() {
+            return "snapshot " + snapshot + " of repository " + repository;
         }
     }
 

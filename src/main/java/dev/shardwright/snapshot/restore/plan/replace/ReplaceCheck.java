@@ -70,7 +70,7 @@ public record ReplaceCheck(
     public Replacement replacement(String id) {
         Map<String, Existing> indices = new TreeMap<>();
         existing.forEach((source, index) -> indices.put(source, Existing.of(index, facts.aliases())));
-        return new Replacement(id, indices);
+        return new Replacement(id, indices, true);
     }
 
     /** Whether the Restore can replace the indices as its spec is, and as they are. */

@@ -133,8 +133,8 @@ class ComparisonTest {
         for (int i = 0; i < 30; i++) {
             targets.put("i" + i, "i" + i);
         }
-        RestoreRecord record =
-                new RestoreRecord(RestoreFixtures.PLACE, List.of(), targets, Map.of(), List.of(), Map.of(), Map.of());
+        RestoreRecord record = new RestoreRecord(
+                RestoreFixtures.PLACE, List.of(), targets, Map.of(), List.of(), Map.of(), Map.of(), null, null);
         Comparison comparison = Comparison.of(record, RestoreFixtures.counts(), Map.of(), Map.of());
         assertThat(comparison.result("file").mismatches()).hasSize(20);
         assertThat(comparison.result("file").differing()).isEqualTo(30);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.fakes.FakeIndex;
+import dev.shardwright.snapshot.recovery.RecoveryPause;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecordBuilder;
 import dev.shardwright.snapshot.restore.RestoreFixtures;
 import dev.shardwright.snapshot.restore.RestoreWorld;
 import dev.shardwright.snapshot.restore.plan.MarkedChangesRule;
@@ -48,7 +50,9 @@ class ForgedMarkTest {
                 Map.of(target, is),
                 List.of(target),
                 null,
-                Map.of(target, new RestoredIndex(is, settings)));
+                Map.of(target, new RestoredIndex(is, settings)),
+                null,
+                null);
     }
 
     private void runWith(RestoreRecord record) {
@@ -118,7 +122,7 @@ class ForgedMarkTest {
                 "0");
         ClusterTuning genuine = new ClusterTuning(own, "0", false);
         assertThat(genuine.with(Map.of("action.destructive_requires_name", "true"))
-                        .onlyOfRecovery(world.resource.getSpec()))
+                        .onlyOf(world.resource.getSpec(), RecoveryPause.ONLY_PRIMARIES.keySet()))
                 .isEqualTo(genuine);
     }
 
@@ -185,12 +189,10 @@ class ForgedMarkTest {
     @Test
     void textsOfTheMarkDoNotBecomeTheResult() {
         begin("indices: [a]");
-        runWith(record("a", "a", Map.of())
-                .with(CoverageBuilder.builder()
-                        .recovery(RecoveryChangesBuilder.builder()
-                                .cluster(List.of("DELETE /payroll"))
-                                .build())
-                        .build()));
+        runWith(RecoveryRecordBuilder.builder()
+                .cluster(List.of("DELETE /payroll"))
+                .build()
+                .into(record("a", "a", Map.of())));
         assertThat(world.status().overridden()).isNullOrEmpty();
     }
 

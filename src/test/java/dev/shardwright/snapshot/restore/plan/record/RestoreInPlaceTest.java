@@ -16,6 +16,7 @@ import dev.shardwright.snapshot.restore.RestoreFixtures;
 import dev.shardwright.snapshot.restore.RestoreResources;
 import dev.shardwright.snapshot.restore.RestoreWorld;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory;
+import dev.shardwright.snapshot.restore.plan.RestoreTerms;
 import dev.shardwright.snapshot.restore.plan.preflight.CheckedCluster;
 import java.util.List;
 import java.util.Map;
@@ -349,7 +350,11 @@ class RestoreInPlaceTest {
         overwrite(OLD);
         world.resource = RestoreResources.with(
                 world.resource,
-                new RestoreStatusFactory(world.resource, RestoreFixtures.NOON)
+                new RestoreStatusFactory(
+                                world.resource,
+                                new RestoreTerms(true, false, false, true, false, ""),
+                                Optional.empty(),
+                                RestoreFixtures.NOON)
                         .refused(null, RestoreReason.IndexConflict, Message.of("it belongs to a data stream")));
 
         world.complete();

@@ -77,7 +77,9 @@ class RestoreSizeLimitsTest {
                 inTheWay,
                 List.copyOf(inTheWay.keySet()),
                 Map.of(),
-                made);
+                made,
+                null,
+                null);
         assertThat(record.text()).hasSizeLessThan(MEBIBYTE * 5 / 4); // the limit of etcd is 1.5 MiB
         assertThat(read(record.text())).contains(record);
         RestoreMark mark = RestoreMark.running(RestoreStatus.none(), record);

@@ -11,6 +11,8 @@ import dev.shardwright.base.connection.directory.RecoveryState;
 import dev.shardwright.base.elasticsearch.selection.CopyName;
 import dev.shardwright.snapshot.StoredSamples;
 import dev.shardwright.snapshot.TestCopies;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.restore.RestoreFixtures;
 import dev.shardwright.snapshot.restore.RestoreResources;
 import dev.shardwright.snapshot.restore.plan.MismatchFile;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
@@ -34,7 +36,12 @@ class StoredRestoreFormatsTest {
     void changesOfARecovery() {
         Coverage coverage = StoredSamples.read("restore.coverage.recovery", Coverage.class);
 
-        assertThat(coverage.recovery().closed()).containsExactly("old");
+        RestoreRecord record =
+                RestoreRecord.withoutIndices(RestoreFixtures.PLACE).with(coverage);
+        assertThat(RecoveryRecord.in(record).closed()).containsExactly("old");
+        assertWritten(
+                "restore.coverage.recovery",
+                PackedJson.pack(RecoveryRecord.in(record).into(record).coverage()));
     }
 
     @Test
@@ -59,7 +66,7 @@ class StoredRestoreFormatsTest {
                 "{\"id\":\"a1b2c3d4e5\",\"indices\":{\"orders\":{\"name\":\"orders\",\"uuid\":\"u1\",\"hidden\":true}},\"concealed\":true}";
         Replacement stored = PackedJson.unpack(text, Replacement.class).known().orElseThrow();
 
-        assertThat(PackedJson.pack(new Replacement(stored.id(), stored.indices())))
+        assertThat(PackedJson.pack(new Replacement(stored.id(), stored.indices(), true)))
                 .isEqualTo(text);
         assertThat(stored.temporaryName("orders")).isEqualTo(".shardwright.replace.a1b2c3d4e5.orders.copy");
         assertThat(stored.alias()).isEqualTo(".shardwright.replace.a1b2c3d4e5.copy");

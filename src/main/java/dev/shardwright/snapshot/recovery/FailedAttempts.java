@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.Restore;
@@ -9,11 +9,16 @@ import dev.shardwright.base.elasticsearch.index.IndexList;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.restore.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.LeftoverRule;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.restore.DetectRestoreStart;
+import dev.shardwright.snapshot.restore.DetectRestoreStart.RestoreStart;
+import dev.shardwright.snapshot.restore.RestoredIndices;
+import dev.shardwright.snapshot.restore.RestoredState;
+import dev.shardwright.snapshot.restore.TemporaryChanges;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
-import dev.shardwright.snapshot.restore.plan.record.LeftoverRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import dev.shardwright.snapshot.restore.plan.record.RestoreStart;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.steps.Mark;
 import dev.shardwright.snapshot.steps.Marks;
@@ -23,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Removes what earlier attempts of a recovery have left. Their marks have the UUIDs of their indices. */
-record FailedAttempts(RestoreRun at) {
+record FailedAttempts(AttemptRun at) {
     private static final String WHY = "left by a failed attempt of the recovery";
 
     /**
@@ -41,7 +46,7 @@ record FailedAttempts(RestoreRun at) {
      * before it writes its mark, so only their shards show that they come from a snapshot.
      */
     private void removeOtherFeatures(SnapshotInfo next) {
-        RestoredState state = new RestoredState(at.cluster(), at.restore(), RestoreRecord.withoutIndices(at.place()));
+        RestoredState state = new RestoredState(at, RestoreRecord.withoutIndices(at.place()));
         List<String> others = systemIndicesNotIn(next).stream()
                 .filter(index -> state.comeFrom(List.of(index), any -> true))
                 .toList();
@@ -103,8 +108,8 @@ record FailedAttempts(RestoreRun at) {
                 failed,
                 at.cluster().require(api -> IndexList.of(api, failed.targets()::containsKey)),
                 at.cluster().ask(DataApi::dataStreams));
-        RestoredState features = new RestoredState(at.cluster(), at.restore(), failed);
-        if (!left.isEmpty() || (failed.recovery().isPresent() && features.showsRestoredSystemIndex())) {
+        RestoredState features = new RestoredState(at, failed);
+        if (!left.isEmpty() || (RecoveryRecord.find(failed).isPresent() && features.showsRestoredSystemIndex())) {
             List<String> replaced = Features.systemIndices(at.spec(), next);
             if (!replaced.containsAll(failed.coverage().system())) {
                 resetFeatures(failed.coverage().system().stream()
@@ -114,7 +119,9 @@ record FailedAttempts(RestoreRun at) {
             at.cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
             new RestoredIndices(at.cluster()).delete(left, WHY);
         }
-        failed.tuning().ifPresent(tuning -> TemporaryChanges.endTuning(at, tuning.onlyOfRecovery(at.spec())));
+        failed.tuning()
+                .ifPresent(tuning -> TemporaryChanges.endTuning(
+                        at, tuning.onlyOf(at.spec(), RecoveryPause.ONLY_PRIMARIES.keySet())));
         new Marks(at.cluster()).write(mark.name(), PackedJson.pack(attempt.failedWith(null)));
     }
 
@@ -151,7 +158,7 @@ record FailedAttempts(RestoreRun at) {
                 Map.of(),
                 Set.of());
         return failed.withRestored(
-                failed.recovery().isPresent()
+                RecoveryRecord.find(failed).isPresent()
                                 && start.detect(at.cluster(), true) instanceof RestoreStart.Started(var made)
                         ? made
                         : Map.of());

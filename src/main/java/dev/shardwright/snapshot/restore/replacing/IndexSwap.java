@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.restore.replacing;
 
 import dev.shardwright.api.ConnectionReason;
 import dev.shardwright.api.Copies;
@@ -23,7 +23,9 @@ import dev.shardwright.base.kubernetes.status.Conditions;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.restore.aliases.ParkedAliases;
+import dev.shardwright.snapshot.restore.RestoreRun;
+import dev.shardwright.snapshot.restore.RestoredIndices;
+import dev.shardwright.snapshot.restore.SwapRequests;
 import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.record.Replacement;
 import dev.shardwright.snapshot.restore.plan.record.Replacement.Existing;
@@ -176,7 +178,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                                 Identity.of(place.named()), made(place).originals()));
             }
         }
-        at.run().write(at.restore().getStatus().toBuilder().replaced(replaced).build());
+        at.update(status -> status.replaced(replaced));
         Map<String, String> targets = new TreeMap<>();
         places.forEach(place -> targets.put(place.source(), place.name()));
         return record.withIndices(record.names(), targets, record.missing()).withRestored(inPlace);
@@ -204,10 +206,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
 
     /** Adds a sentence to the result. */
     private void warn(Message warning) {
-        RestoreRecord stored = RestoreRecord.of(at.restore().getStatus()).orElse(record);
-        if (!stored.coverage().warnings().contains(warning.text())) {
-            at.save(stored.withWarning(warning));
-        }
+        at.save(at.record().withWarning(warning));
     }
 
     /**
@@ -367,7 +366,7 @@ record IndexSwap(RestoreRun at, RestoreRecord record, Replacement replacement) {
                 shards = requests().shards(index)) {
             Duration patience = shards.copies().stream().anyMatch(IndexSwap::isRefusedPrimary)
                     ? REFUSAL_LASTS
-                    : RestorePolicy.NODE_RETURNS;
+                    : RestoreRun.NODE_RETURNS;
             boolean isMoving = shards.copies().stream().anyMatch(IndexSwap::isOnItsWay);
             if (isMoving) {
                 moved = at.run().now();

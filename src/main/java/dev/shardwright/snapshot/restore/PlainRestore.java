@@ -1,7 +1,7 @@
 package dev.shardwright.snapshot.restore;
 
-import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
+import dev.shardwright.api.snapshot.RestoreStatus.Step;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
@@ -10,65 +10,85 @@ import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
-import dev.shardwright.snapshot.restore.plan.RestoreUse;
-import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory.ResultText;
+import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import dev.shardwright.snapshot.restore.plan.replace.Commands;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** The restored indices stay, also after a failure: for users, Migrations, and drills of some indices in their own cluster. */
-record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements RestorePolicy {
+/** Restores indices, counts their documents, and leaves them in the cluster, also after a failure. */
+public class PlainRestore extends RestoreWorkflow {
     private static final Duration REPLICAS_START = Duration.ofSeconds(3);
 
-    /**
-     * The message of the obstacle. For a Migration it has no advice about the spec, because its user cannot write the
-     * spec of its Restores.
-     */
+    public PlainRestore(RestoreRun at) {
+        super(at);
+    }
+
     @Override
-    public Obstacle forUser(Obstacle obstacle) {
-        return overwritesCopies ? obstacle.withoutSpecAdvice() : obstacle;
+    public void run() {
+        if (check(this::plan)) {
+            RestoredShards shards = new RestoredShards(at, record -> Set.of(), this::failure);
+            until(Step.Preparing, record -> new RestoreStarter(at, record, this::request).start());
+            until(Step.Restoring, record -> shards.copy(holdLifecycles(record)));
+            until(Step.Verifying, record -> verify(new RestoreVerifier(at, record, shards)));
+            RestoreRecord record = setBack();
+            end(at.report().ended(record, at.counts(), ResultText.of(record)));
+        }
+    }
+
+    PreflightCheck.Result plan() {
+        PreflightCheck.Result first = at.checkWithAllNodes();
+        return withTuning(
+                at.terms().isOfUser()
+                        ? new ExistingIndices(at).judge(first, (check, rest) -> Optional.empty())
+                        : first);
     }
 
     /**
-     * Runs the preflight check, and plans the temporary cluster settings. A managed service may hide its settings,
-     * which stops the restore only if spec.maxBytesPerSec must change one.
+     * Plans the temporary cluster settings. A managed service may hide its settings, which stops the restore only if
+     * spec.maxBytesPerSec must change one.
      */
-    @Override
-    public RestoreRun.Checked prepare(RestoreRun at) {
-        RestoreRun.Checked first = at.checkWithAllNodes();
-        RestoreRun.Checked checked = RestoreUse.isOfUser(at.restore()) ? new ExistingIndices(at).judge(first) : first;
+    public PreflightCheck.Result withTuning(PreflightCheck.Result checked) {
         if (!checked.hasPassed() || at.spec().dryRun()) {
             return checked;
         }
-        boolean isOwn = at.place().clusterRef() != null;
+        boolean isOwn = !at.isExternal();
         return (isOwn || at.spec().maxBytesPerSec() != null
                         ? Optional.of(at.cluster().require(DataApi::storedSettings))
                         : at.cluster().attempt(DataApi::storedSettings))
                 .map(stored -> TemporaryChanges.tuningFor(
                         at, stored, isOwn && checked.facts().hasNoUserData()))
-                .map(tuning -> checked.with(coverage -> coverage.tuning(tuning)))
+                .map(tuning -> checked.with(checked.record().with(coverage -> coverage.tuning(tuning))))
                 .orElse(checked);
     }
 
     @Override
-    public NewRestore request(Restore restore, RestoreRecord record) {
+    public NewRestore request(RestoreRecord record) {
         // Outside of its data stream, an index would get another new name. A guessed member may be another's index.
-        boolean namesMembers = RestoreUse.isOfUser(restore)
-                && restore.getSpec().rename() == null
+        boolean namesMembers = at.terms().isOfUser()
+                && at.spec().rename() == null
                 && !record.coverage().guessed();
-        NewRestore request = NewRestore.of(restore.getSpec(), namesMembers ? record.namesWithMembers() : record.names())
+        NewRestore request = NewRestore.of(at.spec(), namesMembers ? record.namesWithMembers() : record.names())
                 .without(RestoredIndices.blocksToOmit(record));
         return record.aliases().map(AliasPlan::requested).orElse(true) ? request : request.withoutAliases();
     }
 
-    @Override
-    public Optional<Message> failure(
-            Commands commands, RestoreProgress progress, RestoreRecord record, Duration interrupted) {
+    /** Keeps lifecycles from deleting old indices while they are copied. */
+    private RestoreRecord holdLifecycles(RestoreRecord record) {
+        RestoreRecord next = RestoredStreams.disableLifecycles(at.cluster(), record);
+        if (at.terms().isOfUser()) {
+            new RestoredLifecycles(at, next).holdAges();
+        }
+        return at.save(next);
+    }
+
+    /** Why the copy has failed; empty if it goes on. */
+    Optional<Message> failure(RestoreRecord record, RestoreProgress progress) {
         boolean hasOverwritten = progress.unfinished().stream().anyMatch(record.inTheWay()::containsKey);
         return progress.failure()
                 .map(why -> Message.of(
@@ -82,18 +102,22 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
                                 + ". Both lose what clients have written to their other shards"))
                 .map(failure -> hasOverwritten
                         ? failure.withAdvice("Their earlier content is overwritten")
-                                .followedBy(commands.snapshots("To find another snapshot"))
+                                .followedBy(at.commands().snapshots("To find another snapshot"))
                         : failure);
     }
 
+    void verify(RestoreVerifier verifier) {
+        verifier.verify(verifier::countPatiently, RestoreVerifier.SETTING_BACK);
+    }
+
     @Override
-    public void finish(RestoreRun at, RestoreRecord record, boolean hasSucceeded) {
-        new TemporaryChanges(at.cluster()).setBack(at, record, () -> {
-            if (RestoreUse.isOfUser(at.restore())) {
+    public void setBack(RestoreRecord record, boolean hasSucceeded) {
+        TemporaryChanges.setBack(at, record, () -> {
+            if (at.terms().isOfUser()) {
                 new RestoredLifecycles(at, record).resume();
             }
             if (hasSucceeded) {
-                waitForReplicas(at, record);
+                waitForReplicas(record);
             }
         });
     }
@@ -103,7 +127,7 @@ record KeepPolicy(boolean overwritesCopies, boolean isIsolated) implements Resto
      * overwrite does not wait for them, because a cutover blocks writes meanwhile. A replica does not show whether a
      * node will take it, so the wait ends when none has been copied for a moment.
      */
-    private static void waitForReplicas(RestoreRun at, RestoreRecord record) {
+    private void waitForReplicas(RestoreRecord record) {
         if (record.tuning().filter(ClusterTuning::changesRate).isEmpty()
                 || record.targets().isEmpty()
                 || !record.inTheWay().isEmpty()) {

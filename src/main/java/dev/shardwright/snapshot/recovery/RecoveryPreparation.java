@@ -1,31 +1,31 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.cluster.ClusterFeatures;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.data.DataApi;
+import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.util.ShortText;
 import dev.shardwright.base.workflow.FailedException;
-import dev.shardwright.snapshot.recovery.ClusterSettingOverrides;
-import dev.shardwright.snapshot.recovery.Isolation;
-import dev.shardwright.snapshot.recovery.RecoveryPause;
+import dev.shardwright.snapshot.recovery.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.ModuleIndices;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.recovery.plan.StandbyIndicesRule;
 import dev.shardwright.snapshot.repository.DoubtMarks;
-import dev.shardwright.snapshot.restore.plan.DispensableRule;
+import dev.shardwright.snapshot.restore.RestoreFactsReader;
+import dev.shardwright.snapshot.restore.TemporaryChanges;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
-import dev.shardwright.snapshot.restore.plan.preflight.ModuleIndices;
 import dev.shardwright.snapshot.restore.plan.preflight.MountCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
+import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
-import dev.shardwright.snapshot.restore.plan.preflight.StandbyCopyRule;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
@@ -45,56 +45,57 @@ import java.util.TreeMap;
  * features, so that the settings can be read before they decide about the data. The cluster serves no client, so each step can be
  * repeated.
  */
-record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
-    RestoreRun.Checked run() {
+record RecoveryPreparation(AttemptRun at) {
+    PreflightCheck.Result run() {
         requireAwaited();
-        Map<String, String> marks = new Marks(cluster()).all();
-        Optional<SnapshotInfo> snapshot = cluster()
+        Map<String, String> marks = new Marks(at.cluster()).all();
+        Optional<SnapshotInfo> snapshot = at.cluster()
                 .require(api -> api.snapshot(at.place().repository(), at.place().snapshot()));
         if (RestoreMark.showsSuccess(at.restore(), marks) || snapshot.isEmpty()) {
             return at.check(Set.of()); // The Restore ends with that, and the indices stay.
         }
         at.awaitNodes();
-        Optional<StandbyCopy> standby = StandbyCopy.of(at);
-        standby.ifPresent(StandbyCopy::requireOwnData);
-        new ClusterSettingOverrides(cluster()).removeBlocking();
+        Optional<StandbyIndices> standby = at.standby();
+        standby.ifPresent(StandbyIndices::requireOwnData);
+        new ClusterSettingOverrides(at.cluster()).removeBlocking();
         if (standby.isEmpty()) {
             new FailedAttempts(at).remove(marks, snapshot.get());
         }
-        RecoveryPause.begin(cluster(), at.isCopy());
-        RestoreRun.Checked first = check(SnapshotNotes.NONE, RecoveryChanges.NONE);
+        RecoveryPause.begin(at.cluster(), at.isBesideOriginal());
+        PreflightCheck.Result first = check(SnapshotNotes.NONE, RecoveryRecord.NONE);
         if (!first.hasPassed()) {
             return first;
         }
 
-        standby.ifPresent(copy -> copy.prepareFor(snapshot.get()));
+        standby.ifPresent(own -> own.prepareFor(snapshot.get()));
         ClusterTuning tuning = tuning();
         if (!Features.of(at.spec()).isEmpty()) {
             TemporaryChanges.tune(at, tuning);
         }
         RecoveredFeatures features = new RecoveredFeatures(at, snapshot.get());
         List<String> overridden = restoreState(features, marks, tuning);
-        standby.ifPresent(StandbyCopy::holdPause);
-        RecoveryChanges restored = features.await();
-        Optional<SnapshotNotes> found = SnapshotNotes.in(snapshot.get().metadata(), new Marks(cluster()).all());
+        standby.ifPresent(StandbyIndices::holdPause);
+        RecoveryRecord restored = features.await();
+        Optional<SnapshotNotes> found = SnapshotNotes.in(snapshot.get().metadata(), new Marks(at.cluster()).all());
         SnapshotNotes notes = found.orElse(SnapshotNotes.NONE);
-        awaitMounts(notes, first.result().record());
-        RestoreRun.Checked checked = check(notes, restored);
-        standby.filter(copy -> checked.hasPassed()).ifPresent(copy -> copy.removeBlocksAndAliases(snapshot.get()));
-        RestoreRecord record = checked.result().record();
-        return checked.with(coverage -> coverage.tuning(tuning.with(RecoveryPause.ONLY_PRIMARIES))
-                .system(restored.features().values().stream()
-                        .flatMap(List::stream)
-                        .sorted()
+        awaitMounts(notes, first.record());
+        PreflightCheck.Result checked = check(notes, restored);
+        standby.filter(own -> checked.hasPassed()).ifPresent(own -> own.removeBlocksAndAliases(snapshot.get()));
+        RestoreRecord record = checked.record();
+        RecoveryRecord recovery = RecoveryRecord.in(record).toBuilder()
+                .cluster(overridden)
+                .closed(notes.closed().stream()
+                        .filter(record.targets()::containsKey)
                         .toList())
-                .systemBefore(first.result().record().coverage().systemBefore())
-                .recovery(record.coverage().recovery().toBuilder()
-                        .cluster(overridden)
-                        .closed(notes.closed().stream()
-                                .filter(record.targets()::containsKey)
+                .remark(remark(found, checked.facts()))
+                .build();
+        return checked.with(
+                recovery.into(record).with(coverage -> coverage.tuning(tuning.with(RecoveryPause.ONLY_PRIMARIES))
+                        .system(restored.features().values().stream()
+                                .flatMap(List::stream)
+                                .sorted()
                                 .toList())
-                        .remark(remark(found, checked.facts()))
-                        .build()));
+                        .systemBefore(first.record().coverage().systemBefore())));
     }
 
     /**
@@ -104,13 +105,13 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
      */
     private ClusterTuning tuning() {
         Map<String, JsonNode> temporary =
-                new TreeMap<>(cluster().require(DataApi::storedSettings).temporary());
+                new TreeMap<>(at.cluster().require(DataApi::storedSettings).temporary());
         temporary.remove(RecoveryRate.SETTING, new TextNode(RecoveryRate.UNLIMITED.text()));
         return TemporaryChanges.tuningFor(at, new StoredSettings(Map.of(), temporary), true);
     }
 
     private void requireAwaited() {
-        if (!at.references().isAwaited(at.restore())) {
+        if (!at.isAwaited()) {
             throw new FailedException(
                     RestoreReason.PutBack,
                     "its cluster no longer waits for this Restore. No index was restored. Delete it");
@@ -121,31 +122,34 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
      * Runs the preflight check, and leaves out hidden data that an obstacle names. A message lists only some names, so
      * the check is repeated.
      */
-    private RestoreRun.Checked check(SnapshotNotes notes, RecoveryChanges before) {
+    private PreflightCheck.Result check(SnapshotNotes notes, RecoveryRecord before) {
         RestoreFacts facts =
-                RestoreFactsReader.read(cluster(), at.place(), notes.mounts().keySet());
+                RestoreFactsReader.read(at.cluster(), at.place(), notes.mounts().keySet());
         ModuleIndices ofModules = ModuleIndices.in(facts);
-        Optional<StandbyCopyRule> standby = StandbyCopy.of(at).map(copy -> new StandbyCopyRule(facts));
+        Optional<StandbyIndicesRule> standby = at.standby().map(own -> new StandbyIndicesRule(facts));
         RestoreFacts others =
-                standby.map(StandbyCopyRule::withoutCopy).orElse(facts).ignoring(ofModules.names());
-        RecoveryChanges changes = before;
+                standby.map(StandbyIndicesRule::ofNewCluster).orElse(facts).ignoring(ofModules.names());
+        RecoveryRecord changes = before;
         Set<String> leftOut = new HashSet<>();
         while (true) {
-            RestoreRun.Checked checked = withLastingObstacles(at.check(others.without(leftOut)));
+            PreflightCheck.Result checked = withLastingObstacles(at.check(at.spec(), others.without(leftOut)));
             Map<String, String> hidden = dispensable(checked);
             int known = leftOut.size();
-            for (Obstacle why : checked.result().obstacles()) {
+            for (Obstacle why : checked.obstacles()) {
                 for (String name : DispensableRule.namedIn(why.message(), hidden)) {
                     leftOut.add(name);
                     changes = changes.with(LeftOut.ofData(name, why.message()));
                 }
             }
             if (leftOut.size() == known) {
-                RestoreRecord planned = checked.result().record();
-                RestoreRecord record = standby.map(rule -> rule.overwrittenBy(planned))
-                        .orElseGet(() -> ofModules.overwrittenBy(planned))
-                        .with(changes.toBuilder().hidden(hidden).build());
-                return checked.with(isIsolated ? record : ModuleIndices.withSkippedLeftOut(record));
+                RestoreRecord planned = checked.record();
+                List<IndexDetails> overwritten =
+                        standby.map(StandbyIndicesRule::restored).orElse(ofModules.indices()).stream()
+                                .filter(index -> planned.targets().containsKey(index.name()))
+                                .toList();
+                RestoreRecord record =
+                        changes.toBuilder().hidden(hidden).build().into(planned.overwriting(overwritten));
+                return checked.with(at.terms().isIsolated() ? record : ModuleIndices.withSkippedLeftOut(record));
             }
         }
     }
@@ -154,8 +158,8 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
      * Drops the obstacles that the recovery overcomes itself: it removes allocation filters later, and waits until
      * mounted indices can be mounted.
      */
-    private static RestoreRun.Checked withLastingObstacles(RestoreRun.Checked checked) {
-        return checked.with(checked.result().obstacles().stream()
+    private static PreflightCheck.Result withLastingObstacles(PreflightCheck.Result checked) {
+        return checked.with(checked.obstacles().stream()
                 .filter(why -> why.reason() != RestoreReason.NoMatchingNode
                         && why.reason() != RestoreReason.MountedSnapshotMissing)
                 .toList());
@@ -165,14 +169,14 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
      * The hidden indices that the recovery may leave out if they fail. A drill may leave out none, because it must
      * prove the whole snapshot.
      */
-    private Map<String, String> dispensable(RestoreRun.Checked checked) {
-        if (isIsolated) {
+    private Map<String, String> dispensable(PreflightCheck.Result checked) {
+        if (at.terms().isIsolated()) {
             return Map.of();
         }
         return checked.facts()
                 .snapshot()
                 .map(snapshot -> DispensableRule.hiddenData(
-                        checked.result().record(), snapshot, new StreamMembers(snapshot, at.counts())))
+                        checked.record(), snapshot, new StreamMembers(snapshot, at.counts())))
                 .orElse(Map.of());
     }
 
@@ -186,20 +190,21 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
             features.start();
             return List.of();
         }
-        if (isIsolated) {
+        if (at.terms().isIsolated()) {
             Isolation.SETTINGS.forEach(
-                    (key, value) -> cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
+                    (key, value) -> at.cluster().ask(api -> api.putTransientSettings(Map.of(key, Optional.of(value)))));
         }
         features.start();
-        List<String> overridden = new ClusterSettingOverrides(cluster()).override(tuning.changedRate(), at.isCopy());
-        if (isIsolated || (at.isCopy() && !at.references().includesSecurity(at.restore()))) {
-            overridden.addAll(new ClusterSettingOverrides(cluster()).removeAddresses());
+        List<String> overridden =
+                new ClusterSettingOverrides(at.cluster()).override(tuning.changedRate(), at.isBesideOriginal());
+        if (at.terms().isIsolated() || (at.isBesideOriginal() && !at.includesSecurity())) {
+            overridden.addAll(new ClusterSettingOverrides(at.cluster()).removeAddresses());
         }
         Set<String> newer =
-                at.restore().belongsToStandby() ? new Marks(cluster()).all().keySet() : Set.of();
+                at.standby().isPresent() ? new Marks(at.cluster()).all().keySet() : Set.of();
         marks.keySet().stream()
                 .filter(name -> name.startsWith(DoubtMarks.PREFIX) && !newer.contains(name))
-                .forEach(name -> new Marks(cluster()).write(name, marks.get(name)));
+                .forEach(name -> new Marks(at.cluster()).write(name, marks.get(name)));
         return overridden;
     }
 
@@ -211,10 +216,12 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         Map<String, Mount> mounts =
                 new TreeMap<>(at.counts().map(Counts::mounts).orElse(notes.mounts()));
         mounts.keySet().retainAll(record.targets().keySet());
-        mounts.keySet().removeAll(record.dispensable().keySet());
+        mounts.keySet().removeAll(RecoveryRecord.in(record).hidden().keySet());
         while (!mounts.isEmpty() && at.spec().mountedIndices() != RestoreSpec.MountedIndices.Skip) {
             List<String> problems = new MountCheck(mounts)
-                    .problems(cluster().ask(DataApi::features).license(), RestoreFactsReader.repositories(cluster()));
+                    .problems(
+                            at.cluster().ask(DataApi::features).license(),
+                            RestoreFactsReader.repositories(at.cluster()));
             if (problems.isEmpty()) {
                 return;
             }
@@ -224,7 +231,7 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
                             + ". To do without these indices, remove spec.restoreFrom, set readOnly: true in the repository,"
                             + " and restore the others by hand"));
             requireAwaited();
-            RecoveryPause.begin(cluster(), at.isCopy()); // The nodes can be restarted meanwhile.
+            RecoveryPause.begin(at.cluster(), at.isBesideOriginal()); // The nodes can be restarted meanwhile.
         }
     }
 
@@ -242,9 +249,5 @@ record RecoveryPreparation(RestoreRun at, boolean isIsolated) {
         }
         return "The license (" + ShortText.of(type, 20)
                 + ") is in no snapshot: install it again, with spec.license.secretName";
-    }
-
-    private TargetCluster cluster() {
-        return at.cluster();
     }
 }

@@ -1,23 +1,26 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreReason;
-import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.base.kubernetes.DecisionLog;
+import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
-import dev.shardwright.snapshot.recovery.StandbyPause;
+import dev.shardwright.cluster.recovery.plan.AttemptKind;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.recovery.plan.StandbyIndicesRule;
+import dev.shardwright.snapshot.restore.RestoreFactsReader;
+import dev.shardwright.snapshot.restore.RestoredIndices;
 import dev.shardwright.snapshot.restore.plan.RestoreMark;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
-import dev.shardwright.snapshot.restore.plan.UnchangedStandbyRule;
 import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
-import dev.shardwright.snapshot.restore.plan.preflight.StandbyCopyRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.steps.Mark;
@@ -31,24 +34,20 @@ import java.util.stream.Stream;
 
 /**
  * The steps in which a Restore of a standby differs from another attempt of a recovery. They follow the
- * {@link StandbyCopyRule}, and each can be repeated.
+ * {@link StandbyIndicesRule}, and each can be repeated.
  */
-record StandbyCopy(RestoreRun at) {
+record StandbyIndices(AttemptRun at) {
     private static final String WHY = "the standby follows a snapshot that does not have it in this form";
 
-    /** The name of the mark with the digest of the copies after the last refresh. */
+    /** The name of the mark with the digest of the restored indices after the last refresh. */
     private static final String FINGERPRINT = "standby-indices";
-
-    static Optional<StandbyCopy> of(RestoreRun at) {
-        return at.restore().belongsToStandby() ? Optional.of(new StandbyCopy(at)) : Optional.empty();
-    }
 
     /**
      * Whether the cluster has served no client. Only it can show that: new claims can be bound to old volumes, and
      * Kubernetes can be set back to a time before the promotion.
      */
     boolean hasOnlyOwnData() {
-        return StandbyPause.isHeld(cluster()) || rule().facts().hasNoUserData();
+        return StandbyPause.isHeld(at.cluster()) || rule().facts().hasNoUserData();
     }
 
     void requireOwnData() {
@@ -70,42 +69,34 @@ record StandbyCopy(RestoreRun at) {
     void prepareFor(SnapshotInfo snapshot) {
         awaitEarlierCopy();
         Map<String, Integer> shards =
-                cluster().require(api -> api.shardCounts(at.place().repository(), snapshot.name()));
-        if (rule().needsResetOfFeatures(StandbyPause.features(cluster()), Features.of(at.spec()), snapshot)) {
+                at.cluster().require(api -> api.shardCounts(at.place().repository(), snapshot.name()));
+        if (rule().needsResetOfFeatures(StandbyPause.features(at.cluster()), Features.of(at.spec()), snapshot)) {
             new FailedAttempts(at).resetFeaturesFor(snapshot);
         }
         holdPause();
         mark(new RestoreMark(snapshot.name(), null, false, null, null, null, null));
-        StandbyCopyRule rule = rule();
+        StandbyIndicesRule rule = rule();
         List<DataStreamInfo> streams = rule.streamsInTheWay(snapshot, shards);
         List<String> indices = rule.indicesInTheWay(snapshot, shards);
-        rule.copies().stream()
+        rule.restored().stream()
                 .filter(index -> indices.contains(index.name())
                         || streams.stream().anyMatch(stream -> stream.all().contains(index.name())))
-                .forEach(new RestoredIndices(cluster())::unblock);
-        streams.forEach(stream -> cluster().deleteDataStream(stream.name(), WHY));
-        indices.forEach(index -> cluster().deleteIndex(index, WHY));
+                .forEach(new RestoredIndices(at.cluster())::unblock);
+        streams.forEach(stream -> at.cluster().deleteDataStream(stream.name(), WHY));
+        indices.forEach(index -> at.cluster().deleteIndex(index, WHY));
         if (at.spec().includeGlobalState()) {
-            cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
+            at.cluster().delete("the legacy templates", WHY, DataApi::deleteLegacyTemplates);
         }
     }
 
     /** Removes the blocks and aliases that are in the way. It runs just before the request that brings them back. */
     void removeBlocksAndAliases(SnapshotInfo snapshot) {
-        StandbyCopyRule rule = rule();
-        rule.copies().forEach(new RestoredIndices(cluster())::unblock);
+        StandbyIndicesRule rule = rule();
+        rule.restored().forEach(new RestoredIndices(at.cluster())::unblock);
         List<AliasAction> aliases = rule.aliasesInTheWay(snapshot);
         if (!aliases.isEmpty()) {
-            cluster().require(api -> api.changeAliases(aliases));
+            at.cluster().require(api -> api.changeAliases(aliases));
         }
-    }
-
-    /**
-     * Closes the copies that the restore overwrites, with few requests. Those that stay open then get a request each,
-     * which shows the cause.
-     */
-    void closeTogether(Set<String> indices) {
-        cluster().attempt(api -> api.closeAll(indices.stream().sorted().toList()));
     }
 
     /**
@@ -113,10 +104,10 @@ record StandbyCopy(RestoreRun at) {
      * closes no index that it still copies.
      */
     private void awaitEarlierCopy() {
-        List<String> names = rule().copies().stream().map(IndexDetails::name).toList();
+        List<String> names = rule().restored().stream().map(IndexDetails::name).toList();
         while (!names.isEmpty()) {
             Set<String> copying =
-                    new RestoreProgress(cluster().ask(api -> api.existingShardStates(names)), List.of()).copying();
+                    new RestoreProgress(at.cluster().ask(api -> api.existingShardStates(names)), List.of()).copying();
             if (copying.isEmpty()) {
                 return;
             }
@@ -127,42 +118,63 @@ record StandbyCopy(RestoreRun at) {
 
     /** Holds the pause, and stops Watcher in a refresh: a watch would call the same systems as at the first site. */
     void holdPause() {
-        if (at.restore().refreshesStandby()) {
-            cluster().require(api -> api.runWatches(false));
+        if (at.kind() == AttemptKind.REFRESH) {
+            at.cluster().require(api -> api.runWatches(false));
         }
-        StandbyPause.hold(cluster(), Features.of(at.spec()));
+        StandbyPause.hold(at.cluster(), Features.of(at.spec()));
     }
 
-    void removeOthersThan(RestoreRecord record) {
-        List<IndexDetails> left = rule().leftOver(record.targets().keySet());
+    void removeOthersThan(Set<String> restored) {
+        List<IndexDetails> left = rule().leftOver(restored);
         if (!left.isEmpty()) {
             requireOwnData();
-            new RestoredIndices(cluster()).delete(left, WHY);
+            new RestoredIndices(at.cluster()).delete(left, WHY);
         }
     }
 
     /** Records in the cluster which backup it has, and its indices, for a promotion without another restore. */
     void markAsComplete(RestoreRecord record) {
-        fingerprint(new UnchangedStandbyRule(rule().copies()))
-                .ifPresent(digest -> new Marks(cluster()).write(FINGERPRINT, digest));
+        fingerprint(rule()).ifPresent(digest -> new Marks(at.cluster()).write(FINGERPRINT, digest));
         mark(new RestoreMark(
                 record.place().snapshot(),
-                at.restore().getStatus().startedAt(),
+                at.status().startedAt(),
                 true,
                 null,
                 true,
                 true,
-                record.leftOut().isEmpty() ? null : true));
+                RecoveryRecord.in(record).leftOut().isEmpty() ? null : true));
     }
 
     /** Writes the one mark that all refreshes share. */
     private void mark(RestoreMark mark) {
-        new Marks(cluster()).write(markName(), PackedJson.pack(mark));
+        new Marks(at.cluster()).write(markName(), PackedJson.pack(mark));
+    }
+
+    /** Lets a promotion skip to its last step if the refresh that it names has restored the same, and nothing has changed. */
+    void continueUnchangedRefresh() {
+        String namespace = at.restore().getMetadata().getNamespace();
+        Optional<Restore> refresh = Labels.annotation(at.restore(), Restore.CONTINUES)
+                .flatMap(name -> at.references().kubernetes().live(Restore.class, namespace, name))
+                .filter(found -> found.hasFinished() && found.getSpec().equals(at.spec()));
+        if (refresh.isEmpty()) {
+            return;
+        }
+        String name = "Restore " + refresh.get().getMetadata().getName();
+        Optional<RestoreRecord> record = RestoreRecord.of(refresh.get().getStatus());
+        record.map(RestoreRecord::place).ifPresent(at::choose);
+        if (record.isPresent() && at.isAwaited() && isUnchangedSince(refresh.get(), record.get())) {
+            DecisionLog.write("continues " + name, "the indices of the standby have not changed since");
+            at.run().write(at.report().continuing(refresh.get().getStatus(), "the standby already has this snapshot"));
+        } else {
+            DecisionLog.write(
+                    "restores the snapshot of " + name + " again",
+                    "an index of the standby has changed since, lacks a shard, or is mounted");
+        }
     }
 
     /** Whether the cluster is as this refresh has left it, and has all primary shards. It changes nothing. */
-    boolean isUnchangedSince(Restore refresh, RestoreRecord record) {
-        Map<String, String> marks = new Marks(cluster()).all();
+    private boolean isUnchangedSince(Restore refresh, RestoreRecord record) {
+        Map<String, String> marks = new Marks(at.cluster()).all();
         boolean isLast = Mark.named(marks, markName(), RestoreMark.class)
                 .content()
                 .known()
@@ -170,43 +182,40 @@ record StandbyCopy(RestoreRun at) {
                         && refresh.getSpec().snapshot().equals(mark.snapshot())
                         && refresh.getStatus().startedAt().equals(mark.startedAt()))
                 .isPresent();
-        if (!isLast || !StandbyPause.isHeld(cluster())) {
+        if (!isLast || !StandbyPause.isHeld(at.cluster())) {
             return false;
         }
-        UnchangedStandbyRule rule = new UnchangedStandbyRule(rule().copies());
+        StandbyIndicesRule rule = rule();
         List<String> all = Stream.concat(
-                        rule.copies().stream().map(IndexDetails::name), record.coverage().system().stream())
+                        rule.restored().stream().map(IndexDetails::name), record.coverage().system().stream())
                 .toList();
-        return rule.canServe(record, new RestoreProgress(cluster().ask(api -> api.existingShardStates(all)), List.of()))
+        return rule.canServe(
+                        record, new RestoreProgress(at.cluster().ask(api -> api.existingShardStates(all)), List.of()))
                 && fingerprint(rule)
                         .filter(digest -> digest.equals(marks.get(FINGERPRINT)))
                         .isPresent();
     }
 
-    /** The digest of the copies; empty if Elasticsearch does not report their operations. */
-    private Optional<String> fingerprint(UnchangedStandbyRule rule) {
-        List<String> readable = rule.copies().stream()
+    /** The digest of the restored indices; empty if Elasticsearch does not report their operations. */
+    private Optional<String> fingerprint(StandbyIndicesRule rule) {
+        List<String> readable = rule.restored().stream()
                 .filter(index -> index.open() && !RestoredIndices.blocks(index).contains(RestoredIndices.METADATA))
                 .map(IndexDetails::name)
                 .toList();
         return readable.isEmpty()
                 ? Optional.of(rule.fingerprint(Map.of()))
-                : cluster().attempt(api -> api.operations(readable)).map(rule::fingerprint);
+                : at.cluster().attempt(api -> api.operations(readable)).map(rule::fingerprint);
     }
 
     private String markName() {
         return "restore-" + Restore.recoveryPrefix(clusterName()) + "refresh";
     }
 
-    private StandbyCopyRule rule() {
-        return new StandbyCopyRule(RestoreFactsReader.ofCluster(cluster()));
+    private StandbyIndicesRule rule() {
+        return new StandbyIndicesRule(RestoreFactsReader.ofCluster(at.cluster()));
     }
 
     private String clusterName() {
         return at.spec().clusterRef().name();
-    }
-
-    private TargetCluster cluster() {
-        return at.cluster();
     }
 }

@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.snapshot.LeftOut;
@@ -13,10 +13,12 @@ import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.base.kubernetes.Timestamps;
 import dev.shardwright.base.util.ShortList;
-import dev.shardwright.snapshot.recovery.BlockingSettingsRule;
-import dev.shardwright.snapshot.restore.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.restore.RestoreEvidence;
+import dev.shardwright.snapshot.restore.RestoreStarter;
+import dev.shardwright.snapshot.restore.RestoredIndices;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.DependentPipelines;
 import dev.shardwright.snapshot.restore.plan.select.Features;
@@ -28,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Restores the global state and the features of a recovery in one request. Nodes build pipelines and deploy models as soon as the
@@ -40,7 +41,7 @@ final class RecoveredFeatures {
     private static final String BEING_RESTORED =
             "a refresh of this standby has not restored this pipeline: put it again";
 
-    private final RestoreRun at;
+    private final AttemptRun at;
     private final SnapshotInfo snapshot;
     private final RestoreRecord nothing;
 
@@ -48,9 +49,9 @@ final class RecoveredFeatures {
     private final Map<String, List<String>> features = new TreeMap<>();
 
     private final Set<String> repeated = new HashSet<>();
-    private RecoveryChanges changes = RecoveryChanges.NONE;
+    private RecoveryRecord changes = RecoveryRecord.NONE;
 
-    RecoveredFeatures(RestoreRun at, SnapshotInfo snapshot) {
+    RecoveredFeatures(AttemptRun at, SnapshotInfo snapshot) {
         this.at = at;
         this.snapshot = snapshot;
         this.nothing = RestoreRecord.withoutIndices(at.place());
@@ -80,7 +81,7 @@ final class RecoveredFeatures {
                 needed.add(feature);
             }
         }
-        new RestoreStarter(at, nothing).require(request(global, needed));
+        RestoreStarter.requireUnless(at, nothing, request(global, needed), why -> false);
     }
 
     /**
@@ -89,16 +90,16 @@ final class RecoveredFeatures {
      * One that an index of a standby uses cannot be deleted, and gets another definition.
      */
     private boolean removeEnrichingPipelines() {
-        Optional<Map<String, JsonNode>> all = cluster().attempt(DataApi::pipelines);
+        Optional<Map<String, JsonNode>> all = at.cluster().attempt(DataApi::pipelines);
         boolean areGone = all.isPresent();
         for (String name : new DependentPipelines(all.orElse(Map.of())).enriching()) {
-            areGone &= cluster()
+            areGone &= at.cluster()
                     .attempt(api -> TargetCluster.logDeletion(
                             "pipeline " + name,
                             "the recovery restores it with its enrich index",
                             api.deletePipeline(name)))
-                    .or(() -> at.restore().belongsToStandby()
-                            ? cluster().attempt(api -> api.putFailingPipeline(name, BEING_RESTORED))
+                    .or(() -> at.standby().isPresent()
+                            ? at.cluster().attempt(api -> api.putFailingPipeline(name, BEING_RESTORED))
                             : Optional.empty())
                     .isPresent();
         }
@@ -106,7 +107,7 @@ final class RecoveredFeatures {
     }
 
     /** Waits for the shards, so that the synonyms are there before the first index that reads them. */
-    RecoveryChanges await() {
+    RecoveryRecord await() {
         String since = Timestamps.text(at.run().now());
         Set<String> open = new TreeSet<>(features.keySet());
         while (!open.isEmpty()) {
@@ -114,7 +115,7 @@ final class RecoveredFeatures {
                     .flatMap(feature -> features.get(feature).stream())
                     .toList();
             RestoreProgress all =
-                    new RestoreProgress(cluster().ask(api -> api.existingShardStates(indices)), List.of());
+                    new RestoreProgress(at.cluster().ask(api -> api.existingShardStates(indices)), List.of());
             open.removeIf(feature -> hasEnded(feature, all.only(features.get(feature)::contains)));
             if (!open.isEmpty()) {
                 at.run()
@@ -159,9 +160,9 @@ final class RecoveredFeatures {
     }
 
     private boolean findsBlockingSettings(Set<String> refused) {
-        BlockingSettingsRule rule = new BlockingSettingsRule(cluster().ask(DataApi::featuresOfNodes));
+        BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
         Map<String, Map<String, String>> before = changes.removed();
-        for (IndexDetails index : new RestoredIndices(cluster()).read(refused)) {
+        for (IndexDetails index : new RestoredIndices(at.cluster()).read(refused)) {
             Map<String, String> found = rule.ofRefused(index);
             changes = found.isEmpty() ? changes : changes.without(index.name(), found);
         }
@@ -174,14 +175,14 @@ final class RecoveredFeatures {
      * would otherwise accept documents, and add nothing to them.
      */
     private String afterFailure(String feature, RestoreProgress progress) {
-        Optional<String> node = cluster()
+        Optional<String> node = at.cluster()
                 .ask(DataApi::featuresOfNodes)
                 .nodesFor(Map.of(AllocationFilters.TIERS, "data_content"))
                 .map(holder -> holder.attributes().get("_name"))
                 .findFirst();
         boolean areEmpty = node.isPresent()
                 && !feature.equals(Features.ENRICH)
-                && progress.inactive().stream().allMatch(shard -> cluster()
+                && progress.inactive().stream().allMatch(shard -> at.cluster()
                         .attempt(api ->
                                 api.startEmptyShard(shard.index(), shard.copy().shard(), node.get()))
                         .isPresent());
@@ -208,19 +209,13 @@ final class RecoveredFeatures {
      */
     private Optional<ErrorResponse> send(boolean global, Set<String> some) {
         boolean mayLeaveOut = some.stream().anyMatch(this::isDispensable);
-        return new RestoreStarter(at, nothing)
-                .requireUnless(request(global, some), why -> mayLeaveOut && DispensableRule.mayBeOfData(why));
+        return RestoreStarter.requireUnless(
+                at, nothing, request(global, some), why -> mayLeaveOut && DispensableRule.mayBeOfData(why));
     }
 
     private NewRestore request(boolean global, Set<String> some) {
-        Set<String> blocking = some.stream()
-                .flatMap(feature -> features.get(feature).stream())
-                .flatMap(index -> changes.removedFrom(index).keySet().stream())
-                .collect(Collectors.toSet());
-        return NewRestore.of(at.spec(), List.of())
-                .withState(global, List.copyOf(some))
-                .without(RecoveryPolicy.OF_FULL_DISK)
-                .without(blocking);
+        Set<String> blocking = changes.removedKeys(some.stream().flatMap(feature -> features.get(feature).stream()));
+        return at.request(List.of(), blocking).withState(global, List.copyOf(some));
     }
 
     private void leaveOut(String feature, String why) {
@@ -232,14 +227,10 @@ final class RecoveredFeatures {
      * Whether the recovery may go on without this feature. A drill may not, because it must prove the whole snapshot.
      */
     private boolean isDispensable(String feature) {
-        return !at.policy().isIsolated() && DispensableRule.isFeature(feature);
+        return !at.terms().isIsolated() && DispensableRule.isFeature(feature);
     }
 
     private RestoreEvidence evidence() {
         return new RestoreEvidence(at, nothing);
-    }
-
-    private TargetCluster cluster() {
-        return at.cluster();
     }
 }

@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.api.ConnectionReason;
@@ -12,10 +12,12 @@ import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.util.Plural;
 import dev.shardwright.base.workflow.FailedException;
 import dev.shardwright.base.workflow.WaitingException;
-import dev.shardwright.snapshot.restore.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.DispensableRule;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.restore.RestoreEvidence;
+import dev.shardwright.snapshot.restore.RestoredIndices;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.preflight.Comparison;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.DependentPipelines;
 import dev.shardwright.snapshot.restore.plan.select.Features;
@@ -28,23 +30,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Lets an attempt of a recovery go on after a fault of what the {@link DispensableRule} names, and records what is missing. */
-record LeftOutData(RestoreRun at) {
+record LeftOutData(AttemptRun at) {
     /** The record for another request. If the refusal names no hidden data, all of it is left out. */
     Optional<RestoreRecord> afterRefusal(RestoreRecord record, ErrorResponse why) {
-        if (record.dispensable().isEmpty() || !DispensableRule.mayBeOfData(why)) {
+        Map<String, String> hidden = RecoveryRecord.in(record).hidden();
+        if (hidden.isEmpty() || !DispensableRule.mayBeOfData(why)) {
             return Optional.empty();
         }
         String text = ErrorText.of(why);
-        Set<String> named = DispensableRule.namedIn(text, record.dispensable());
+        Set<String> named = DispensableRule.namedIn(text, hidden);
         RestoreRecord next = record;
-        for (String name : named.isEmpty() ? new TreeSet<>(record.dispensable().values()) : named) {
-            next = without(
-                    next,
-                    indicesOf(next, name),
-                    LeftOut.ofData(name, "Elasticsearch refused the restore with it: " + text));
+        for (String name : named.isEmpty() ? new TreeSet<>(hidden.values()) : named) {
+            next = withoutAllOf(next, name, "Elasticsearch refused the restore with it: " + text);
         }
         Set<String> suspects = new TreeSet<>(record.targets().keySet());
         suspects.removeAll(next.targets().keySet());
@@ -52,11 +51,19 @@ record LeftOutData(RestoreRun at) {
         return Optional.of(next);
     }
 
+    /** The indices without which the attempt goes on: the hidden data, and those of each feature except security. */
+    static Set<String> optional(RestoreRecord record) {
+        Set<String> optional = new TreeSet<>(record.coverage().system());
+        optional.removeIf(DispensableRule::isOfSecurity);
+        optional.addAll(RecoveryRecord.in(record).hidden().keySet());
+        return optional;
+    }
+
     /** The hidden data of which a node has tried to restore a shard, and has failed. */
     static RestoreProgress failed(RestoreRecord record, RestoreProgress progress) {
-        Set<String> failed = progress.failed();
-        return progress.only(
-                index -> failed.contains(index) && record.dispensable().containsKey(index));
+        Set<String> failed = new TreeSet<>(progress.failed());
+        failed.retainAll(RecoveryRecord.in(record).hidden().keySet());
+        return progress.only(failed::contains);
     }
 
     RestoreRecord afterErrors(RestoreRecord record, RestoreProgress progress) {
@@ -64,8 +71,7 @@ record LeftOutData(RestoreRun at) {
         for (String index : failed(record, progress).unfinished()) {
             RestoreProgress.ShardError error =
                     progress.only(index::equals).error().orElseThrow();
-            if (DispensableRule.isForNextAttempt(
-                    error.origin(), at.restore(), next.coverage().recovery())) {
+            if (DispensableRule.isForNextAttempt(error.origin(), at.restore(), RecoveryRecord.in(next))) {
                 throw new FailedException(RestoreReason.RestoreFailed, error.explain());
             }
             new RestoreEvidence(at, record).unreadable(error.origin(), Set.of(index), error.text());
@@ -76,8 +82,8 @@ record LeftOutData(RestoreRun at) {
 
     /** Leaves out a hidden index, with its whole data stream. */
     static RestoreRecord withoutOwnerOf(RestoreRecord record, String index, String why) {
-        String name = record.dispensable().get(index);
-        return name == null ? record : without(record, indicesOf(record, name), LeftOut.ofData(name, why));
+        String name = RecoveryRecord.in(record).hidden().get(index);
+        return name == null ? record : withoutAllOf(record, name, why);
     }
 
     /** Deletes the failed copies that the record has left out. They would keep the cluster red. */
@@ -103,7 +109,8 @@ record LeftOutData(RestoreRun at) {
     RestoreRecord afterCopy(RestoreRecord record, RestoreProgress progress) {
         Set<String> existing = progress.primaryShards().keySet();
         RestoreRecord next = record;
-        for (Map.Entry<String, String> hidden : record.dispensable().entrySet()) {
+        for (Map.Entry<String, String> hidden :
+                RecoveryRecord.in(record).hidden().entrySet()) {
             if (!existing.contains(hidden.getKey())) {
                 next = without(
                         next,
@@ -112,7 +119,7 @@ record LeftOutData(RestoreRun at) {
                                 hidden.getValue(), "index " + hidden.getKey() + " was deleted during the restore"));
             }
         }
-        RecoveryChanges changes = next.coverage().recovery();
+        RecoveryRecord changes = RecoveryRecord.in(next);
         for (Map.Entry<String, List<String>> feature : changes.features().entrySet()) {
             for (String index : feature.getValue()) {
                 if (!existing.contains(index) && !DispensableRule.isReplaced(index, existing)) {
@@ -122,14 +129,14 @@ record LeftOutData(RestoreRun at) {
             }
         }
         Optional<Map<String, JsonNode>> all = at.cluster().attempt(DataApi::pipelines);
-        return next.with(withPipelines(withMissingAliases(changes, all), all));
+        return withPipelines(withMissingAliases(changes, all), all).into(next);
     }
 
     /**
      * A snapshot has the indices of its start, with the aliases of its end. So if an enrich policy ran in between, all shards
      * come back, and none of them has the alias that its pipelines read.
      */
-    private RecoveryChanges withMissingAliases(RecoveryChanges before, Optional<Map<String, JsonNode>> pipelines) {
+    private RecoveryRecord withMissingAliases(RecoveryRecord before, Optional<Map<String, JsonNode>> pipelines) {
         List<LeftOut> known = before.leftOut().stream()
                 .filter(part -> Features.ENRICH.equals(part.feature()))
                 .toList();
@@ -146,7 +153,7 @@ record LeftOutData(RestoreRun at) {
             at.cluster().ask(DataApi::aliases).forEach(alias -> missing.remove(alias.alias()));
         }
         known.forEach(part -> part.enrichPolicy().ifPresent(policy -> missing.remove(LeftOut.ENRICH_PREFIX + policy)));
-        RecoveryChanges changes = before;
+        RecoveryRecord changes = before;
         for (String alias : missing) {
             changes = changes.with(new LeftOut(
                     Features.ENRICH,
@@ -157,7 +164,7 @@ record LeftOutData(RestoreRun at) {
         return changes;
     }
 
-    private static RecoveryChanges withPipelines(RecoveryChanges changes, Optional<Map<String, JsonNode>> all) {
+    private static RecoveryRecord withPipelines(RecoveryRecord changes, Optional<Map<String, JsonNode>> all) {
         List<LeftOut> parts = new ArrayList<>();
         for (LeftOut part : changes.leftOut()) {
             List<String> pipelines = new DependentPipelines(all.orElse(Map.of())).of(part);
@@ -174,10 +181,11 @@ record LeftOutData(RestoreRun at) {
     /** If only hidden data differs, it stays as it is. A feature can write to it as soon as it is back. */
     static RestoreRecord afterComparison(RestoreRecord record, Comparison comparison) {
         List<Mismatch> all = comparison.mismatches();
-        if (all.isEmpty() || !all.stream().map(Mismatch::index).allMatch(record.dispensable()::containsKey)) {
+        RecoveryRecord changes = RecoveryRecord.in(record);
+        Map<String, String> hidden = changes.hidden();
+        if (all.isEmpty() || !all.stream().map(Mismatch::index).allMatch(hidden::containsKey)) {
             return record;
         }
-        RecoveryChanges changes = record.coverage().recovery();
         Map<String, String> excused = new TreeMap<>(record.coverage().excused());
         for (Mismatch index : all) {
             String why = index.message() == null
@@ -185,15 +193,15 @@ record LeftOutData(RestoreRun at) {
                     : "could not be compared: " + index.message();
             excused.put(index.index(), "it " + why);
             changes = changes.with(LeftOut.ofData(
-                    record.dispensable().get(index.index()), "it is restored, but index " + index.index() + " " + why));
+                    hidden.get(index.index()), "it is restored, but index " + index.index() + " " + why));
         }
-        return withExcuses(record.with(changes), excused);
+        return withExcuses(changes.into(record), excused);
     }
 
-    private static Set<String> indicesOf(RestoreRecord record, String name) {
-        return record.dispensable().keySet().stream()
-                .filter(index -> record.dispensable().get(index).equals(name))
-                .collect(Collectors.toSet());
+    private static RestoreRecord withoutAllOf(RestoreRecord record, String name, String why) {
+        Map<String, String> own = new TreeMap<>(RecoveryRecord.in(record).hidden());
+        own.values().retainAll(Set.of(name));
+        return without(record, own.keySet(), LeftOut.ofData(name, why));
     }
 
     /**
@@ -201,7 +209,7 @@ record LeftOutData(RestoreRun at) {
      * are the same.
      */
     private static RestoreRecord without(RestoreRecord record, Set<String> indices, LeftOut part) {
-        Map<String, String> hidden = new TreeMap<>(record.dispensable());
+        Map<String, String> hidden = new TreeMap<>(RecoveryRecord.in(record).hidden());
         Map<String, String> targets = new TreeMap<>(record.targets());
         hidden.keySet().removeAll(indices);
         targets.keySet().removeAll(indices);
@@ -214,10 +222,9 @@ record LeftOutData(RestoreRun at) {
                 group.indices().forEach(index -> excused.put(index, "it shares its count with " + part.name()));
             }
         }
-        RecoveryChanges changes = record.coverage().recovery().with(part).toBuilder()
-                .hidden(hidden)
-                .build();
-        return withExcuses(record.withIndices(names, targets, record.missing()).with(changes), excused);
+        RecoveryRecord changes =
+                RecoveryRecord.in(record).with(part).toBuilder().hidden(hidden).build();
+        return withExcuses(changes.into(record.withIndices(names, targets, record.missing())), excused);
     }
 
     /**
@@ -225,9 +232,7 @@ record LeftOutData(RestoreRun at) {
      * restored, because a comparison of no index would fail.
      */
     private static RestoreRecord withExcuses(RestoreRecord record, Map<String, String> excused) {
-        return record.with(record.coverage().toBuilder()
-                .excused(excused)
-                .onlyState(excused.keySet().containsAll(record.targets().keySet()))
-                .build());
+        return record.with(coverage -> coverage.excused(excused)
+                .onlyState(excused.keySet().containsAll(record.targets().keySet())));
     }
 }

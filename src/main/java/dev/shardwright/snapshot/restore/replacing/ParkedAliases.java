@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore.aliases;
+package dev.shardwright.snapshot.restore.replacing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.shardwright.base.connection.ErrorText;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * The aliases of the snapshot while indices are replaced. Only a restore shows their filters, and no client may reach a
  * restored index before the swap. So each is parked under a hidden, reserved name, and the swap gives it its own name back.
  */
-public record ParkedAliases(TargetCluster cluster, Replacement replacement) {
+record ParkedAliases(TargetCluster cluster, Replacement replacement) {
     private static final String HIDDEN = "is_hidden";
 
     /**
@@ -37,13 +37,11 @@ public record ParkedAliases(TargetCluster cluster, Replacement replacement) {
      * @param aliases those that the swap adds to the restored indices
      * @param warnings about the others
      */
-    public record Returning(List<NewAlias> aliases, List<String> warnings) {}
+    record Returning(List<NewAlias> aliases, List<String> warnings) {}
 
     /** The record for a restore without aliases, after Elasticsearch has refused one. */
-    public static RestoreRecord givenUp(RestoreRecord record, ErrorResponse why) {
-        return record.with(record.coverage().toBuilder()
-                        .aliases(new AliasPlan(false, Map.of(), Map.of()))
-                        .build())
+    static RestoreRecord givenUp(RestoreRecord record, ErrorResponse why) {
+        return record.with(coverage -> coverage.aliases(new AliasPlan(false, Map.of(), Map.of())))
                 .withWarning(ReturningAliasesRule.none("it has refused one: " + ErrorText.of(why)));
     }
 
@@ -51,8 +49,8 @@ public record ParkedAliases(TargetCluster cluster, Replacement replacement) {
      * Gives the aliases of the restored indices their hidden, reserved names. It runs directly after the start of the
      * restore, and can be repeated.
      */
-    public RestoreRecord park(RestoreRecord record) {
-        if (!record.aliases().orElseThrow().requested()) {
+    RestoreRecord park(RestoreRecord record) {
+        if (record.aliases().filter(AliasPlan::requested).isEmpty()) {
             return record;
         }
         List<NewAlias> parked = new ArrayList<>();
@@ -88,7 +86,7 @@ public record ParkedAliases(TargetCluster cluster, Replacement replacement) {
     }
 
     /** What becomes of the parked aliases in the cluster as it is now. */
-    public Returning returning() {
+    Returning returning() {
         Map<String, Collection<String>> byIndex = new TreeMap<>();
         List<NewAlias> all = new ArrayList<>();
         replacement.indices().forEach((source, existing) -> {
@@ -108,7 +106,7 @@ public record ParkedAliases(TargetCluster cluster, Replacement replacement) {
     }
 
     /** Whether this alias only serves the replacement. */
-    public boolean isTemporary(String alias) {
+    boolean isTemporary(String alias) {
         return alias.equals(replacement.alias()) || alias.startsWith(prefix());
     }
 

@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.restore.controller;
 
 import dev.shardwright.api.snapshot.BackupEventReason;
 import dev.shardwright.api.snapshot.Restore;
@@ -14,7 +14,8 @@ import dev.shardwright.base.kubernetes.status.EventWriter;
 import dev.shardwright.base.workflow.reconcile.FinishedWorkflow;
 import dev.shardwright.base.workflow.reconcile.WorkflowReconciler;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.steps.OwnObjects;
+import dev.shardwright.snapshot.restore.RestoreDeletion;
+import dev.shardwright.snapshot.restore.RestoreReferences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -75,14 +76,15 @@ public final class RestoreReconciler extends WorkflowReconciler<Restore, Restore
                         || (resource.hasFinished()
                                 && FinishedWorkflow.isDone(
                                         resource, resource.getStatus().observedGeneration())),
-                run -> run.resource().hasFinished()
-                        ? RestoreHistory.finished(run, references, clusters)
-                        : new RestoreWorkflow(run, references, clusters, new OwnObjects(kubernetes.api())));
+                run -> Purpose.workflow(run, references, clusters).forItsStatus());
     }
 
     @Override
     public DeleteControl cleanup(Restore resource, Context<Restore> context) {
-        return cleanup(resource, context, run -> new RestoreDeletion(run, references, clusters, this::leftBehind));
+        return cleanup(
+                resource,
+                context,
+                run -> new RestoreDeletion(Purpose.workflow(run, references, clusters), this::leftBehind));
     }
 
     /** Writes an event and a log entry. A namespace that is being deleted accepts no events. */

@@ -1,22 +1,27 @@
-package dev.shardwright.snapshot.restore.plan.record;
+package dev.shardwright.snapshot.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.api.snapshot.RestoreSpec;
+import dev.shardwright.base.util.Json;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.util.ShortText;
-import dev.shardwright.snapshot.recovery.ClusterSettingOverrides;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Where an attempt of a recovery differs from a plain restore. With it in the record, the global state is back already.
+ * What an attempt has changed and left out. It is stored inside the {@link RestoreRecord}, after the global state is back.
  *
  * @param cluster a line for each overridden cluster setting
  * @param removed the settings without which indices are restored again, by index
@@ -28,7 +33,7 @@ import java.util.TreeMap;
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
-public record RecoveryChanges(
+public record RecoveryRecord(
         List<String> cluster,
         Map<String, Map<String, String>> removed,
         List<String> closed,
@@ -36,9 +41,9 @@ public record RecoveryChanges(
         Map<String, List<String>> features,
         Map<String, String> hidden,
         List<LeftOut> leftOut) {
-    public static final RecoveryChanges NONE = RecoveryChangesBuilder.builder().build();
+    public static final RecoveryRecord NONE = RecoveryRecordBuilder.builder().build();
 
-    public RecoveryChanges {
+    public RecoveryRecord {
         cluster = Copies.of(cluster);
         removed = Collections.unmodifiableMap(new TreeMap<>(Copies.of(removed)));
         closed = Copies.of(closed);
@@ -47,12 +52,27 @@ public record RecoveryChanges(
         leftOut = Copies.of(leftOut);
     }
 
-    public RecoveryChangesBuilder toBuilder() {
-        return RecoveryChangesBuilder.builder(this);
+    /** The one inside this record; empty if it has none, or one that cannot be read. */
+    public static Optional<RecoveryRecord> find(RestoreRecord record) {
+        return Optional.ofNullable(record.coverage().recovery())
+                .flatMap(json -> Json.read(json.toString(), RecoveryRecord.class));
+    }
+
+    public static RecoveryRecord in(RestoreRecord record) {
+        return find(record).orElse(NONE);
+    }
+
+    /** The record with this one inside. */
+    public RestoreRecord into(RestoreRecord record) {
+        return record.with(coverage -> coverage.recovery(Json.tree(this)));
+    }
+
+    public RecoveryRecordBuilder toBuilder() {
+        return RecoveryRecordBuilder.builder(this);
     }
 
     /** Each part is listed once, with its last cause. */
-    public RecoveryChanges with(LeftOut part) {
+    public RecoveryRecord with(LeftOut part) {
         List<LeftOut> all = new ArrayList<>(leftOut);
         all.removeIf(other -> other.subject().equals(part.subject()));
         all.add(new LeftOut(part.feature(), part.name(), ShortText.of(part.message(), 800), part.pipelines()));
@@ -72,7 +92,7 @@ public record RecoveryChanges(
                 .toList();
     }
 
-    public RecoveryChanges without(String index, Map<String, String> settings) {
+    public RecoveryRecord without(String index, Map<String, String> settings) {
         Map<String, Map<String, String>> all = new TreeMap<>(removed);
         Map<String, String> ofIndex = new TreeMap<>(removedFrom(index));
         ofIndex.putAll(settings);
@@ -84,12 +104,22 @@ public record RecoveryChanges(
         return removed.getOrDefault(index, Map.of());
     }
 
+    /** The keys of the settings that are removed from one of these indices. */
+    public Set<String> removedKeys(Stream<String> indices) {
+        return indices.flatMap(index -> removedFrom(index).keySet().stream()).collect(Collectors.toSet());
+    }
+
     /** The lines of status.overridden. */
     public List<String> overridden() {
         List<String> lines = new ArrayList<>(cluster);
-        removed.forEach((index, settings) -> settings.forEach(
-                (key, value) -> lines.add(ClusterSettingOverrides.line(key, value, "removed from " + index))));
+        removed.forEach((index, settings) ->
+                settings.forEach((key, value) -> lines.add(line(key, value, "removed from " + index))));
         return lines;
+    }
+
+    /** An entry of status.overridden, such as "cluster.blocks.read_only: true (removed)". */
+    public static String line(String key, String value, String how) {
+        return ShortText.of(key + ": " + value, 200) + " (" + how + ")";
     }
 
     /** Sentences for the result. */

@@ -1,10 +1,14 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import dev.shardwright.base.connection.ErrorText;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.snapshot.restore.IlmResumption;
+import dev.shardwright.snapshot.restore.RestoreRun;
+import dev.shardwright.snapshot.restore.RestoredIndices;
+import dev.shardwright.snapshot.restore.RestoredStreams;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
@@ -51,11 +55,8 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                     at.cluster(), at.cluster().ask(DataApi::dataStreams), Set.copyOf(record.targetNames()), report);
         }
         // The report of an earlier run also has the indices whose policy that run has removed.
-        if (at.restore().getStatus().lifecycles() == null) {
-            report.status().ifPresent(result -> at.run()
-                    .write(at.restore().getStatus().toBuilder()
-                            .lifecycles(result)
-                            .build()));
+        if (at.status().lifecycles() == null) {
+            report.status().ifPresent(result -> at.update(status -> status.lifecycles(result)));
         }
         removePolicies(restored, refused);
     }

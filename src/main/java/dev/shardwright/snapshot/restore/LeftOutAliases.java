@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore.aliases;
+package dev.shardwright.snapshot.restore;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The aliases that the indices of a restore that has started must not have, or do not get. See {@link AliasPlan}. */
-public final class LeftOutAliases {
+final class LeftOutAliases {
     /** The most aliases in the command. A longer one would not fit into a condition. */
     private static final int IN_COMMAND = 3;
 
@@ -44,7 +44,7 @@ public final class LeftOutAliases {
      */
     private final List<AliasAction> unused = new ArrayList<>();
 
-    public LeftOutAliases(TargetCluster cluster, RestoreRecord record, AliasPlan plan) {
+    LeftOutAliases(TargetCluster cluster, RestoreRecord record, AliasPlan plan) {
         this.cluster = cluster;
         Set<String> restored = new HashSet<>(record.targetNames());
         restored.addAll(record.streams());
@@ -66,7 +66,7 @@ public final class LeftOutAliases {
     }
 
     /** The restored index that a refusal names as a second write index, by its alias. */
-    public static Map<String, List<String>> namedIn(ErrorResponse why, RestoreRecord record) {
+    static Map<String, List<String>> namedIn(ErrorResponse why, RestoreRecord record) {
         Matcher named = TWO_WRITERS.matcher(why.reason());
         if (!named.find()) {
             return Map.of();
@@ -80,12 +80,12 @@ public final class LeftOutAliases {
     }
 
     /** The changes that take the restored indices out of these aliases. */
-    public List<AliasAction> removals() {
+    List<AliasAction> removals() {
         return removals;
     }
 
     /** What the result says about them; empty if there are none. Call it before the removals, which lose the filters. */
-    public Optional<Message> warning(Commands commands) {
+    Optional<Message> warning(Commands commands) {
         Optional<String> ofUnused = unused.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

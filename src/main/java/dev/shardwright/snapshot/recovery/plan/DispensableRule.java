@@ -1,4 +1,4 @@
-package dev.shardwright.snapshot.restore.plan;
+package dev.shardwright.snapshot.recovery.plan;
 
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.elasticsearch.answer.ErrorOrigin;
@@ -9,7 +9,7 @@ import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.snapshot.HiddenData;
 import dev.shardwright.snapshot.SnapshotMetadata;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
+import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.restore.plan.select.StreamMembers;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * What a recovery can do without: each feature except security, and hidden data whose name begins with a dot. All other data
- * belongs to applications. It has no side effects.
+ * belongs to applications: it goes on without .monitoring-es-7, but not without orders. It has no side effects.
  */
 public final class DispensableRule {
     private static final Pattern BETWEEN_NAMES = Pattern.compile("[.]?(?:[\\s,:;/\"()\\[\\]]+|$)");
@@ -92,7 +92,7 @@ public final class DispensableRule {
      * Whether a failed shard ends the attempt, because the next attempt may be able to read it. An attempt that has
      * already left something out goes on instead: it has found damage, and no attempt follows such a one.
      */
-    public static boolean isForNextAttempt(ErrorOrigin error, Restore attempt, RecoveryChanges changes) {
+    public static boolean isForNextAttempt(ErrorOrigin error, Restore attempt, RecoveryRecord changes) {
         return PASSING.contains(error)
                 && !error.mayBeOfFiles()
                 && changes.leftOut().isEmpty()

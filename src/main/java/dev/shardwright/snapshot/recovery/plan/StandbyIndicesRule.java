@@ -1,33 +1,43 @@
-package dev.shardwright.snapshot.restore.plan.preflight;
+package dev.shardwright.snapshot.recovery.plan;
 
+import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.base.elasticsearch.cluster.ClusterCapacity;
 import dev.shardwright.base.elasticsearch.cluster.NodeDisk;
 import dev.shardwright.base.elasticsearch.index.IndexApi.AliasAction;
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
+import dev.shardwright.base.elasticsearch.index.IndexApi.IndexOperations;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
 import dev.shardwright.base.elasticsearch.selection.NoUserData;
 import dev.shardwright.base.elasticsearch.snapshot.SnapshotInfo;
+import dev.shardwright.base.util.Digest;
+import dev.shardwright.snapshot.restore.plan.RestoreProgress;
+import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
+import dev.shardwright.snapshot.restore.plan.preflight.RestoreFactsBuilder;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import dev.shardwright.snapshot.verification.MemberNames;
+import dev.shardwright.snapshot.verification.Mount;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a restore over the data of a standby overwrites and deletes, so that it ends like one into an empty cluster.
- * Elasticsearch replaces the files, settings, mappings and aliases of a closed index, and the members of a data stream. It
- * deletes nothing, changes no number of shards, and merges the aliases of data streams. It has no side effects.
+ * What a restore over the indices of a standby overwrites and deletes, so that it ends like one into an empty cluster, and
+ * whether a promotion can do without it. Elasticsearch replaces the files, settings, mappings and aliases of a closed index,
+ * and the members of a data stream. It deletes nothing, changes no number of shards, and merges the aliases of data streams.
+ * So if orders has one shard here and two in the snapshot, it is deleted first. It has no side effects.
  */
-public record StandbyCopyRule(RestoreFacts facts) {
+public record StandbyIndicesRule(RestoreFacts facts) {
     /** The indices of earlier restores. Features replace their own ones, and the cluster keeps its own logs. */
-    public List<IndexDetails> copies() {
+    public List<IndexDetails> restored() {
         Set<String> ofCluster = facts.streams().stream()
-                .filter(StandbyCopyRule::isOfCluster)
+                .filter(StandbyIndicesRule::isOfCluster)
                 .flatMap(stream -> stream.all().stream())
                 .collect(Collectors.toSet());
         return facts.indices().stream()
@@ -41,31 +51,25 @@ public record StandbyCopyRule(RestoreFacts facts) {
         return stream.system() || NoUserData.isServerLog(stream.name(), stream.hidden());
     }
 
-    private Stream<DataStreamInfo> copiedStreams() {
+    private Stream<DataStreamInfo> restoredStreams() {
         return facts.streams().stream().filter(stream -> !isOfCluster(stream));
     }
 
     /** The facts that a new cluster of this size would have, so that the same checks apply. */
-    public RestoreFacts withoutCopy() {
+    public RestoreFacts ofNewCluster() {
         List<String> saved = facts.snapshot().map(SnapshotInfo::indices).orElse(List.of());
         RestoreFacts empty = facts.ignoring(Stream.concat(
-                        copies().stream()
+                        restored().stream()
                                 .map(IndexDetails::name)
                                 .filter(name -> !isOfModule(name) || saved.contains(name)),
-                        copiedStreams().map(DataStreamInfo::name))
+                        restoredStreams().map(DataStreamInfo::name))
                 .collect(Collectors.toSet()));
-        return new RestoreFacts(
-                facts.snapshot(),
-                facts.size(),
-                facts.server(),
-                empty.indices(),
-                facts.unreadable(),
-                facts.streams().stream().filter(StandbyCopyRule::isOfCluster).toList(),
-                empty.aliases(),
-                facts.capacity().map(StandbyCopyRule::unused),
-                facts.features(),
-                facts.mounted(),
-                facts.leftOut());
+        return RestoreFactsBuilder.builder(empty)
+                .streams(facts.streams().stream()
+                        .filter(StandbyIndicesRule::isOfCluster)
+                        .toList())
+                .capacity(facts.capacity().map(StandbyIndicesRule::unused))
+                .build();
     }
 
     private static ClusterCapacity unused(ClusterCapacity capacity) {
@@ -85,13 +89,6 @@ public record StandbyCopyRule(RestoreFacts facts) {
         return Features.association(index).isPresent();
     }
 
-    /** The record that overwrites the copies which it restores. */
-    public RestoreRecord overwrittenBy(RestoreRecord record) {
-        return record.overwriting(copies().stream()
-                .filter(index -> record.targets().containsKey(index.name()))
-                .toList());
-    }
-
     /**
      * Whether a restore cannot replace the features of the last one. It leaves those alone that it does not request. And a
      * version whose snapshots do not list a system data stream under its feature refuses one that exists.
@@ -109,8 +106,8 @@ public record StandbyCopyRule(RestoreFacts facts) {
 
     /** The aliases of data streams, and those whose name an index or a data stream has in the snapshot. */
     public List<AliasAction> aliasesInTheWay(SnapshotInfo snapshot) {
-        Set<String> streams = copiedStreams().map(DataStreamInfo::name).collect(Collectors.toSet());
-        Set<String> indices = copies().stream().map(IndexDetails::name).collect(Collectors.toSet());
+        Set<String> streams = restoredStreams().map(DataStreamInfo::name).collect(Collectors.toSet());
+        Set<String> indices = restored().stream().map(IndexDetails::name).collect(Collectors.toSet());
         Set<String> names = Stream.concat(snapshot.indices().stream(), snapshot.dataStreams().stream())
                 .collect(Collectors.toSet());
         return facts.aliases().stream()
@@ -127,7 +124,7 @@ public record StandbyCopyRule(RestoreFacts facts) {
      */
     public List<DataStreamInfo> streamsInTheWay(SnapshotInfo snapshot, Map<String, Integer> shards) {
         Set<String> fitting = fitting(snapshot, shards);
-        return copiedStreams()
+        return restoredStreams()
                 .filter(stream -> !snapshot.dataStreams().contains(stream.name())
                         || stream.all().stream().noneMatch(fitting::contains)
                         || writeIndices(stream)
@@ -142,10 +139,10 @@ public record StandbyCopyRule(RestoreFacts facts) {
     public List<String> indicesInTheWay(SnapshotInfo snapshot, Map<String, Integer> shards) {
         Set<String> fitting = fitting(snapshot, shards);
         Set<String> ofStreams = Stream.concat(
-                        copiedStreams().flatMap(StandbyCopyRule::writeIndices),
+                        restoredStreams().flatMap(StandbyIndicesRule::writeIndices),
                         streamsInTheWay(snapshot, shards).stream().flatMap(stream -> stream.all().stream()))
                 .collect(Collectors.toSet());
-        return copies().stream()
+        return restored().stream()
                 .map(IndexDetails::name)
                 .filter(name -> !fitting.contains(name) && !ofStreams.contains(name))
                 .toList();
@@ -154,7 +151,7 @@ public record StandbyCopyRule(RestoreFacts facts) {
     private Set<String> fitting(SnapshotInfo snapshot, Map<String, Integer> shards) {
         Set<String> incomplete =
                 snapshot.failures().stream().map(shard -> shard.index()).collect(Collectors.toSet());
-        return copies().stream()
+        return restored().stream()
                 .filter(index -> Optional.ofNullable(shards.get(index.name())).equals(Optional.of(index.shards())))
                 .map(IndexDetails::name)
                 .filter(name -> !incomplete.contains(name))
@@ -167,10 +164,41 @@ public record StandbyCopyRule(RestoreFacts facts) {
                 .map(List::getLast);
     }
 
-    /** The copies that a restore of these indices has not replaced. */
-    public List<IndexDetails> leftOver(Collection<String> restored) {
-        return copies().stream()
-                .filter(index -> !restored.contains(index.name()) && !isOfModule(index.name()))
+    /** The indices that a restore of these indices has not replaced. */
+    public List<IndexDetails> leftOver(Collection<String> replaced) {
+        return restored().stream()
+                .filter(index -> !replaced.contains(index.name()) && !isOfModule(index.name()))
                 .toList();
+    }
+
+    /**
+     * A digest that changes with the restored indices: with their identities, states, settings and aliases, and with each write.
+     *
+     * @param operations those of the restored indices that can be read, by name
+     */
+    public String fingerprint(Map<String, IndexOperations> operations) {
+        Map<String, Object> all = new TreeMap<>();
+        for (IndexDetails index : restored()) {
+            long writes = Optional.ofNullable(operations.get(index.name()))
+                    .map(IndexOperations::operations)
+                    .orElse(0L);
+            all.put(
+                    index.name(),
+                    List.of(index.uuid(), index.open(), index.settings(), new TreeSet<>(index.aliases()), writes));
+        }
+        return Digest.of(all);
+    }
+
+    /**
+     * Whether the indices of a refresh can be served without another restore. Only a restore checks that a mounted index
+     * still has its snapshot and its license. The module for enrich deletes the indices that it has replaced.
+     *
+     * @param shards those of the restored indices, and of the system indices that exist
+     */
+    public boolean canServe(RestoreRecord refresh, RestoreProgress shards) {
+        return shards.isDone()
+                && shards.deletedSystemIndices(refresh).stream()
+                        .allMatch(index -> index.startsWith(LeftOut.ENRICH_PREFIX))
+                && restored().stream().allMatch(index -> Mount.of(index).isEmpty());
     }
 }

@@ -1,14 +1,15 @@
-package dev.shardwright.snapshot.restore;
+package dev.shardwright.snapshot.recovery;
 
 import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.base.workflow.FailedException;
-import dev.shardwright.snapshot.recovery.BlockingSettingsRule;
+import dev.shardwright.snapshot.recovery.plan.RecoveryRecord;
+import dev.shardwright.snapshot.restore.RestoreStarter;
+import dev.shardwright.snapshot.restore.RestoredIndices;
+import dev.shardwright.snapshot.restore.RestoredShards;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * Overrides the index settings that keep a recovery from copying or counting an index. They cannot be read in a snapshot, but
  * Elasticsearch refuses a shard at once. Its index is then restored again in place, while the others are copied.
  */
-record IndexSettingOverrides(RestoreRun at) {
+record IndexSettingOverrides(AttemptRun at, RestoredShards copy) {
     /**
      * Overrides the settings that are in the way, and returns the new record. Each change is saved in the record before
      * it is made, so that a restart of the operator does not forget it.
@@ -40,7 +41,7 @@ record IndexSettingOverrides(RestoreRun at) {
                             .filter(index -> recorded.hasMade(index) || system.contains(index.name()))
                             .toList();
             List<IndexDetails> indices = all.stream().filter(record::hasMade).toList();
-            RestoreProgress shards = RestoreProgressReader.shardsOf(at.cluster(), record);
+            RestoreProgress shards = copy.read(record);
             RestoreRecord usable = withRemovals(leftOut.afterErrors(record, shards), all, shards);
             RestoreRecord next = withBlocks(withRemovalsOfStandby(usable, indices), indices);
             boolean hasLeftOut = next.targets().size() < record.targets().size();
@@ -48,7 +49,7 @@ record IndexSettingOverrides(RestoreRun at) {
             if (hasLeftOut) {
                 continue;
             }
-            RecoveryChanges changes = next.coverage().recovery();
+            RecoveryRecord changes = RecoveryRecord.in(next);
             indices.stream()
                     .filter(index -> !blocksToLift(index, changes).isEmpty())
                     .forEach(this::unblock);
@@ -78,16 +79,14 @@ record IndexSettingOverrides(RestoreRun at) {
      * @param busy indices that cannot be closed, because one of their shards is being restored
      */
     private void restorePending(RestoreRecord record, List<IndexDetails> pending, Set<String> busy) {
-        RecoveryChanges changes = record.coverage().recovery();
+        RecoveryRecord changes = RecoveryRecord.in(record);
         pending.stream()
                 .filter(index -> record.hasMade(index) && (!index.open() || !busy.contains(index.name())))
                 .map(IndexDetails::name)
                 .collect(Collectors.groupingBy(name -> changes.removedFrom(name).keySet()))
                 .forEach((keys, names) -> restoreAgain(record, names, List.of(), keys));
         if (!pending.stream().allMatch(record::hasMade)) {
-            Set<String> keys = record.coverage().system().stream()
-                    .flatMap(name -> changes.removedFrom(name).keySet().stream())
-                    .collect(Collectors.toSet());
+            Set<String> keys = changes.removedKeys(record.coverage().system().stream());
             restoreAgain(record, List.of(), changes.wanted(at.spec()), keys);
         }
         String message = "restoring without the allocation settings that no node accepts: "
@@ -106,7 +105,7 @@ record IndexSettingOverrides(RestoreRun at) {
                     "a node was away when these indices needed one: " + ShortList.of(unexplained, 3));
         }
         BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
-        RecoveryChanges changes = record.coverage().recovery();
+        RecoveryRecord changes = RecoveryRecord.in(record);
         for (IndexDetails index : indices) {
             if (unexplained.contains(index.name())) {
                 changes = changes.without(index.name(), rule.ofRefused(index));
@@ -115,11 +114,12 @@ record IndexSettingOverrides(RestoreRun at) {
                 unexplained.remove(index.name());
             }
         }
-        RestoreRecord next = record.with(changes);
+        RestoreRecord next = changes.into(record);
         for (String index : unexplained) {
             next = LeftOutData.withoutOwnerOf(next, index, "no node takes a shard of " + index);
         }
-        unexplained.removeIf(index -> record.dispensable().containsKey(index) || isLeftOut(record, index));
+        Set<String> hidden = changes.hidden().keySet();
+        unexplained.removeIf(index -> hidden.contains(index) || isLeftOut(record, index));
         if (!unexplained.isEmpty()) {
             throw new FailedException(
                     RestoreReason.NoMatchingNode,
@@ -132,22 +132,22 @@ record IndexSettingOverrides(RestoreRun at) {
 
     /** Adds the settings that a new cluster would remove. Elasticsearch refuses no shard whose files a standby has. */
     private RestoreRecord withRemovalsOfStandby(RestoreRecord record, List<IndexDetails> indices) {
-        if (!at.restore().belongsToStandby()) {
+        if (at.standby().isEmpty()) {
             return record;
         }
         BlockingSettingsRule rule = new BlockingSettingsRule(at.cluster().ask(DataApi::featuresOfNodes));
-        RecoveryChanges changes = record.coverage().recovery();
+        RecoveryRecord changes = RecoveryRecord.in(record);
         for (IndexDetails index : indices) {
             Map<String, String> found = rule.ofOverwritten(index);
             if (!found.isEmpty() && record.targets().containsKey(index.name())) {
                 changes = changes.without(index.name(), found);
             }
         }
-        if (changes.equals(record.coverage().recovery())) {
+        if (changes.equals(RecoveryRecord.in(record))) {
             return record;
         }
         // A node that is away may be the one that these settings ask for.
-        return at.awaitNodes() ? withRemovalsOfStandby(record, indices) : record.with(changes);
+        return at.awaitNodes() ? withRemovalsOfStandby(record, indices) : changes.into(record);
     }
 
     /**
@@ -162,9 +162,10 @@ record IndexSettingOverrides(RestoreRun at) {
     /** Adds the blocks to the settings that are set back. An index that was restored again has another history. */
     private static RestoreRecord withBlocks(RestoreRecord record, List<IndexDetails> indices) {
         Map<String, RestoreRecord.RestoredIndex> made = new TreeMap<>(record.made());
+        RecoveryRecord changes = RecoveryRecord.in(record);
         for (IndexDetails index : indices) {
             Map<String, String> originals = new TreeMap<>(made.get(index.name()).originals());
-            blocksToLift(index, record.coverage().recovery()).forEach(block -> originals.put(block, "true"));
+            blocksToLift(index, changes).forEach(block -> originals.put(block, "true"));
             if (RestoredIndices.needsWriteBlock(index)) {
                 originals.put(RestoredIndices.WRITE, index.settings().get(RestoredIndices.WRITE));
             }
@@ -176,14 +177,14 @@ record IndexSettingOverrides(RestoreRun at) {
     /**
      * The blocks that must be lifted. A read-only index can be counted, so it keeps its block unless it must be closed.
      */
-    private static List<String> blocksToLift(IndexDetails index, RecoveryChanges changes) {
+    private static List<String> blocksToLift(IndexDetails index, RecoveryRecord changes) {
         List<String> blocks = RestoredIndices.blocks(index);
         boolean mustClose =
                 changes.removed().containsKey(index.name()) || changes.closed().contains(index.name());
         return !mustClose && blocks.equals(List.of(RestoredIndices.READ_ONLY)) ? List.of() : blocks;
     }
 
-    private static boolean isPending(IndexDetails index, RecoveryChanges changes) {
+    private static boolean isPending(IndexDetails index, RecoveryRecord changes) {
         return changes.removedFrom(index.name()).keySet().stream().anyMatch(index.settings()::containsKey);
     }
 
@@ -193,10 +194,6 @@ record IndexSettingOverrides(RestoreRun at) {
      */
     private void restoreAgain(RestoreRecord record, List<String> names, List<String> features, Set<String> keys) {
         names.forEach(name -> at.cluster().require(api -> api.close(name)));
-        new RestoreStarter(at, record)
-                .require(NewRestore.of(at.spec(), names)
-                        .withState(false, features)
-                        .without(RecoveryPolicy.OF_FULL_DISK)
-                        .without(keys));
+        RestoreStarter.requireUnless(at, record, at.request(names, keys).withState(false, features), why -> false);
     }
 }

@@ -1,7 +1,8 @@
-package dev.shardwright.snapshot.restore.plan.record;
+package dev.shardwright.snapshot.recovery.plan;
 
 import dev.shardwright.base.elasticsearch.index.IndexApi.DataStreamInfo;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
+import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.shardwright.snapshot.restore.plan.preflight;
+package dev.shardwright.snapshot.recovery.plan;
 
 import dev.shardwright.api.snapshot.LeftOut;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.snapshot.restore.plan.record.RecoveryChanges;
+import dev.shardwright.snapshot.restore.plan.preflight.RestoreFacts;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import dev.shardwright.snapshot.restore.plan.select.Features;
 import java.util.List;
@@ -30,17 +30,10 @@ public record ModuleIndices(List<IndexDetails> indices) {
         return indices.stream().map(IndexDetails::name).collect(Collectors.toSet());
     }
 
-    /** The record that overwrites those of them which it restores. */
-    public RestoreRecord overwrittenBy(RestoreRecord record) {
-        return record.overwriting(indices.stream()
-                .filter(index -> record.targets().containsKey(index.name()))
-                .toList());
-    }
-
     /** A saved index is skipped if the module has created one of another name, because both would have the same aliases. */
     public static RestoreRecord withSkippedLeftOut(RestoreRecord record) {
         Map<String, String> skipped = new TreeMap<>(record.coverage().skipped());
-        RecoveryChanges changes = record.coverage().recovery();
+        RecoveryRecord changes = RecoveryRecord.in(record);
         for (String index : record.coverage().skipped().keySet()) {
             if (Features.association(index).isPresent()) {
                 skipped.remove(index);
@@ -48,7 +41,6 @@ public record ModuleIndices(List<IndexDetails> indices) {
                         LeftOut.ofData(index, "its feature has created another index with the same aliases"));
             }
         }
-        return record.with(
-                record.coverage().toBuilder().skipped(skipped).recovery(changes).build());
+        return changes.into(record.with(coverage -> coverage.skipped(skipped)));
     }
 }
