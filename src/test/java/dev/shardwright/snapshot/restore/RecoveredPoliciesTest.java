@@ -344,7 +344,11 @@ class RecoveredPoliciesTest {
         managed("day-1", "forcemerge", "forcemerge").settings.put(PolicyState.ROLLOVER_ALIAS, "day");
         world.countStored();
         world.cluster.failingRequests.add("_ilm/move/day-1");
-        world.operator.before("removePolicy", () -> world.operator.disturb(0.4));
+        world.operator.before("removePolicy", () -> {
+            world.operator.disturb(0.4);
+            // The faults end with the step that is tested. Otherwise too many requests in a row would have to succeed.
+            world.operator.before("runLifecyclePolicies", () -> world.operator.faults = 0);
+        });
 
         world.operator.finish(world::restoreUnchecked);
 
