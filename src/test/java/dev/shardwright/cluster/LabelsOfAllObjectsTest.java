@@ -13,6 +13,7 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.secrets.SecretData;
 import dev.shardwright.cluster.handover.plan.LastBackupRule;
 import dev.shardwright.cluster.plan.spec.UpgradeSnapshots;
+import dev.shardwright.cluster.recovery.plan.AttemptKind;
 import dev.shardwright.cluster.recovery.plan.RecoveryRule;
 import dev.shardwright.cluster.resources.ChildObjects;
 import dev.shardwright.cluster.resources.ConfigMaps;
@@ -137,7 +138,8 @@ class LabelsOfAllObjectsTest {
                 """.formatted(RecoveryState.request(
                         Fixtures.UUID, cluster.getSpec().restoreFrom())),
                 SnapshotRepository.class);
-        return new RecoveryRule(cluster, Optional.of(Fixtures.UUID), List.of(repository), List.of())
+        return new RecoveryRule(
+                        cluster, Optional.of(Fixtures.UUID), List.of(repository), List.of(), AttemptKind.NEW_CLUSTER)
                 .next()
                 .create()
                 .orElseThrow();

@@ -1,2 +1,2 @@
-/** The restore with {@code conflict: Replace}. Begin at {@link ReplacingRestore}. */
+/** The restore that replaces existing indices. Begin at {@link ReplacingRestore}. */
 package dev.shardwright.snapshot.restore.replacing;
