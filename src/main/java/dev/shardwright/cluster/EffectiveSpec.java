@@ -2,13 +2,13 @@ package dev.shardwright.cluster;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.SnapshotRepository;
+import dev.shardwright.base.kubernetes.pods.SharedPodTemplate;
 import dev.shardwright.cluster.autoscaling.AutoscaledSizes;
 import dev.shardwright.cluster.identity.NodeIdentities;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.spec.PodPrivilegeRule;
 import dev.shardwright.cluster.plan.spec.QuantityNotation;
 import dev.shardwright.cluster.recovery.plan.PromotedSnapshot;
-import dev.shardwright.cluster.resources.pod.SharedPodTemplate;
 import dev.shardwright.cluster.resources.pod.UserSettings;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;

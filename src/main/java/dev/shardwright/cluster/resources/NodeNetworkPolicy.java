@@ -23,13 +23,10 @@ import java.util.stream.Stream;
  * the host.
  */
 public final class NodeNetworkPolicy {
-    /** The value of {@link Labels#NAME} on the pods that copy documents. */
-    public static final String COPY = "shardwright-copy";
-
     /** The selector of the operator's Deployment, in the manifests and in the chart. */
     private static final Map<String, String> OPERATOR = Map.of(Labels.NAME, "shardwright-operator");
 
-    private static final Map<String, String> COPIES = Map.of(Labels.NAME, COPY);
+    private static final Map<String, String> COPIES = Map.of(Labels.NAME, "shardwright-copy");
     private static final Map<String, String> KIBANAS = Map.of(Labels.NAME, "kibana", Labels.MANAGED_BY, Names.OPERATOR);
 
     private NodeNetworkPolicy() {}

@@ -2,6 +2,7 @@ package dev.shardwright.cluster.resources.pod;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.base.kubernetes.pods.SharedPodTemplate;
 import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -4,6 +4,7 @@ import static dev.shardwright.base.kubernetes.pods.UserContainers.each;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
+import dev.shardwright.base.kubernetes.pods.SharedPodTemplate;
 import dev.shardwright.base.kubernetes.pods.YmlSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import java.util.ArrayList;

@@ -8,7 +8,6 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.pods.WorkloadTemplate;
 import dev.shardwright.base.util.Digest;
-import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.migration.documents.order.JobContract;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -43,6 +42,9 @@ public record CopyJob(Migration migration) {
 
     private static final String AUTHORITIES = "ca.crt";
     private static final String NAME_LABEL = "app.kubernetes.io/name";
+    /** The NetworkPolicy of a cluster admits the pods by this name. */
+    private static final String PROGRAM = "shardwright-copy";
+
     private static final Set<String> PROXIES = Set.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY");
     private static final Quantity MEMORY = new Quantity("512Mi");
 
@@ -57,10 +59,7 @@ public record CopyJob(Migration migration) {
     /** The labels of its pods. */
     public Map<String, String> selector() {
         return Map.of(
-                NAME_LABEL,
-                NodeNetworkPolicy.COPY,
-                Labels.MIGRATION,
-                migration.getMetadata().getName());
+                NAME_LABEL, PROGRAM, Labels.MIGRATION, migration.getMetadata().getName());
     }
 
     /** The name of the index with the orders and the progress. */

@@ -1,10 +1,8 @@
-package dev.shardwright.cluster.resources.pod;
+package dev.shardwright.base.kubernetes.pods;
 
 import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.NodePool;
-import dev.shardwright.base.kubernetes.pods.PodTemplateResources;
-import dev.shardwright.base.kubernetes.pods.TemplateOverlay;
 import java.util.Map;
 
 /**
