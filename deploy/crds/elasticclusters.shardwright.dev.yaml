@@ -1139,9 +1139,9 @@ spec:
                     - name
                 paused:
                   description: "true: the operator changes nothing in this cluster,\
-                    \ but still updates the status, removes its own shutdown registrations,\
-                    \ ends the access of ElasticUsers, and applies ClusterContents.\
-                    \ Default false."
+                    \ but still updates the status, removes its own shutdown registrations\
+                    \ and temporary settings, ends the access of ElasticUsers, and\
+                    \ applies ClusterContents. Default false."
                   type: boolean
                 placement:
                   description: How nodes are spread over hosts and zones.

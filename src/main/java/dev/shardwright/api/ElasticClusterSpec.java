@@ -127,7 +127,7 @@ public record ElasticClusterSpec(
 
         @Reported
         @JsonPropertyDescription(
-                "true: the operator changes nothing in this cluster, but still updates the status, removes its own shutdown registrations, ends the access of ElasticUsers, and applies ClusterContents. Default false.")
+                "true: the operator changes nothing in this cluster, but still updates the status, removes its own shutdown registrations and temporary settings, ends the access of ElasticUsers, and applies ClusterContents. Default false.")
         Boolean paused,
 
         @Reported

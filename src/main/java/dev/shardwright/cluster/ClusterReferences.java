@@ -136,13 +136,10 @@ final class ClusterReferences {
         return List.of(restores.namesIn(cluster), migrations.namesIn(cluster));
     }
 
-    /** The unfinished Restores and Migrations of its namespace, from the API server: a cache can lack a new one. */
-    List<HasMetadata> unfinishedWork(ElasticCluster cluster) {
+    /** The Restores and Migrations of its namespace, from the API server. */
+    List<HasMetadata> work(ElasticCluster cluster) {
         return Stream.<HasMetadata>concat(
-                        list(Restore.class, cluster).stream().filter(restore -> !restore.hasFinished()),
-                        list(Migration.class, cluster).stream()
-                                .filter(migration -> migration.getStatus() == null
-                                        || migration.getStatus().finishedAt() == null))
+                        list(Restore.class, cluster).stream(), list(Migration.class, cluster).stream())
                 .toList();
     }
 

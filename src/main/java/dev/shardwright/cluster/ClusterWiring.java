@@ -51,6 +51,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Connects the {@link Reconciliation} to the caches, the API server and Elasticsearch, and owns the watches for it. */
 final class ClusterWiring implements AutoCloseable {
@@ -152,7 +154,8 @@ final class ClusterWiring implements AutoCloseable {
                 references::hasRunningRestores,
                 new BackgroundReads<>(clock, BackgroundReads.threads("handover"), step -> step, changed));
         holds = new AbandonedHolds(
-                references,
+                references::runningWork,
+                references::work,
                 clusters,
                 new BackgroundReads<>(clock, BackgroundReads.threads("abandoned-holds"), ended -> ended, id -> {}));
         PermissionCheck lostVolumes = new PermissionCheck(client, OptionalPermission.LostVolumes);
@@ -177,11 +180,10 @@ final class ClusterWiring implements AutoCloseable {
                                 lostVolumes.isSufficient(result.cluster(), result.now())
                                         ? Optional.empty()
                                         : Optional.of(Message.of(OptionalPermission.LostVolumes.missing()))),
-                (result, repositories) -> {
-                    holds.follow(result);
-                    return handovers.follow(result, repositories);
-                },
-                watches,
+                handovers::follow,
+                (cluster, result, mode) -> Stream.of(watches.follow(cluster, result, mode), holds.follow(result))
+                        .flatMap(Optional::stream)
+                        .min(Duration::compareTo),
                 references::schedules,
                 policies::of);
         reconciliation = new Reconciliation(steps, this::plan);

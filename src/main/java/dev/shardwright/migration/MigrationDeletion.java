@@ -11,7 +11,6 @@ import dev.shardwright.base.connection.TargetClusters;
 import dev.shardwright.base.elasticsearch.UrlText;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.base.elasticsearch.settings.Holder;
-import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Plural;
@@ -163,7 +162,7 @@ final class MigrationDeletion implements Workflow<MigrationStatus> {
                         && migration.getSpec().replacesIndex()
                         && migration.getSpec().target().clusterRef() == null
                         && !MigrationWorkflow.isOver(migration)
-                ? Optional.of(HeldSettings.adviceToRelease(Holder.ofSwap(migration, true), PartialResults.SETTINGS))
+                ? Optional.of(HeldSettings.adviceToRelease(Holder.ofSwap(migration, true)))
                 : Optional.empty();
     }
 

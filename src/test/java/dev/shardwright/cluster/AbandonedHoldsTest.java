@@ -7,6 +7,7 @@ import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.connection.SettingsHolds;
 import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
 import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.fakes.FakeElasticsearch;
@@ -34,7 +35,8 @@ class AbandonedHoldsTest {
     }
 
     private void hold(Holder holder) {
-        new SettingsHolds(cluster).add(holder, Map.of(PartialResults.SEARCH, "false"));
+        new SettingsHolds(cluster)
+                .require(settings -> settings.add(holder, Scope.TRANSIENT, Map.of(PartialResults.SEARCH, "false")));
     }
 
     private void release(HasMetadata... unfinished) {
@@ -45,7 +47,7 @@ class AbandonedHoldsTest {
     @Test
     void theHoldOfAResourceGoesWithIt() {
         hold(Holder.ofSwap(RESTORE, false));
-        hold(Holder.ofRate(RESTORE, false));
+        hold(Holder.ofRate(RESTORE));
         hold(Holder.ofSwap(MIGRATION, false));
 
         release(RESTORE, MIGRATION);
@@ -61,7 +63,7 @@ class AbandonedHoldsTest {
     }
 
     static List<Holder> others() {
-        return List.of(Holder.RESTART, Holder.RECOVERY, Holder.ATTEMPT, Holder.STANDBY, Holder.ofSwap(RESTORE, true));
+        return List.of(Holder.RESTART, Holder.ofSwap(RESTORE, true));
     }
 
     @ParameterizedTest

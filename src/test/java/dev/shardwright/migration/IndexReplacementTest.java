@@ -267,7 +267,7 @@ class IndexReplacementTest {
         assertThat(world.source.transientSettings).containsKeys(PartialResults.ESQL);
         assertThat(events.stream()
                         .anyMatch(event -> event.contains("PUT /_cluster/settings")
-                                && event.contains("shardwright_swap_external_Migration_")))
+                                && event.contains("shardwright_external_swap_")))
                 .isEqualTo(isExternal);
     }
 

@@ -34,10 +34,12 @@ public final class StoredSamples {
         assertThat(today).as("the stored format %s", key).isEqualTo(text(key));
     }
 
-    /** Reads a sample, and checks that no part of it is lost. */
+    /** Reads a sample, and checks that no part of it is lost, except one that has no effect. */
     public static <T> T read(String key, Class<T> type) {
         T value = PackedJson.unpack(text(key), type).known().orElseThrow();
-        assertWritten(key, PackedJson.pack(value));
+        assertThat(PackedJson.pack(value))
+                .as("the stored format %s", key)
+                .isEqualTo(text(key).replace(",\"pausesPolicies\":true", ""));
         return value;
     }
 }

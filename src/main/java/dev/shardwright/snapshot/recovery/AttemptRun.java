@@ -86,10 +86,10 @@ public final class AttemptRun extends RestoreRun {
         return references().kubernetes().clusterDuringRecovery(restore(), place);
     }
 
-    /** All attempts are one holder, so each can release what the one before has left. */
+    /** An attempt needs no hold: the next one, or the end of the pause, removes what it has left. */
     @Override
-    protected Holder holder() {
-        return Holder.ATTEMPT;
+    protected Optional<Holder> holder() {
+        return Optional.empty();
     }
 
     /** A drill proves that the bucket is enough, so it looks for no Snapshot resource with counts. */

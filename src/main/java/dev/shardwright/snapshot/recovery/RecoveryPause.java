@@ -4,8 +4,6 @@ import dev.shardwright.api.RecoveryStatus.Paused;
 import dev.shardwright.base.connection.SettingsHolds;
 import dev.shardwright.base.connection.TargetCluster;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
-import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
-import dev.shardwright.base.elasticsearch.settings.Holder;
 import dev.shardwright.base.workflow.WaitingException;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -18,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Holds what would change the restored data, and lifts the limits that would keep it out, from the first attempt of a recovery
  * to its end. The settings are transient: they win over those of the lost cluster and of the nodes, a restore of the global state
- * keeps them, and no snapshot has them.
+ * keeps them, and no snapshot has them. They are constants, so the end needs no record.
  */
 public final class RecoveryPause {
     /** Holds replicas while one attempt copies the primaries. It also holds drains, so the attempt sets and removes it. */
@@ -73,8 +71,8 @@ public final class RecoveryPause {
     public static void begin(TargetCluster cluster, boolean isCopy) {
         SettingsHolds holds = new SettingsHolds(cluster);
         // Each request changes the cluster state, so the groups are sent one by one only after a refusal.
-        if (!holds.add(Holder.RECOVERY, all())) {
-            GROUPS.forEach(group -> holds.add(Holder.RECOVERY, group));
+        if (!holds.offer(settings -> settings.set(all()))) {
+            GROUPS.forEach(group -> holds.offer(settings -> settings.set(group)));
         }
         cluster.require(api -> api.runLifecyclePolicies(false));
         if (isCopy) {
@@ -107,14 +105,13 @@ public final class RecoveryPause {
         return failures;
     }
 
-    /** Releases the settings of the pause, and also what an attempt has added to read the snapshot faster. */
+    /** Removes the settings of the pause, and also what an attempt has added to read the snapshot faster. */
     public static void removeSettings(TargetCluster cluster) {
         StandbyPause.end(cluster);
-        Map<String, String> ofAttempt = new TreeMap<>(ONLY_PRIMARIES);
-        ofAttempt.put(RecoveryRate.SETTING, RecoveryRate.UNLIMITED.text());
-        SettingsHolds holds = new SettingsHolds(cluster);
-        holds.require(settings -> settings.release(Holder.ATTEMPT, Scope.TRANSIENT, ofAttempt));
-        holds.require(settings -> settings.release(Holder.RECOVERY, Scope.TRANSIENT, all()));
+        Map<String, String> own = all();
+        own.putAll(ONLY_PRIMARIES);
+        own.put(RecoveryRate.SETTING, RecoveryRate.UNLIMITED.text());
+        new SettingsHolds(cluster).require(settings -> settings.unset(own));
     }
 
     /** The value that a setting has during the pause; empty if it keeps its own. */

@@ -1,11 +1,11 @@
 package dev.shardwright.snapshot.recovery;
 
-import dev.shardwright.base.connection.SettingsHolds;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.shardwright.base.connection.TargetCluster;
+import dev.shardwright.base.elasticsearch.content.StoredSettings;
 import dev.shardwright.base.elasticsearch.data.DataApi;
-import dev.shardwright.base.elasticsearch.settings.HeldSettings;
-import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
-import dev.shardwright.base.elasticsearch.settings.Holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +17,12 @@ import java.util.TreeMap;
  * replace. The mark lists the features of the last restore, which nothing else shows after a restart.
  */
 public final class StandbyPause {
+    /** This persistent setting shows that the {@link #HELD} ones have the values of the pause. */
+    private static final String HOLDS = "cluster.metadata.shardwright.standby";
+
+    /** The prefix for the values that the snapshot has. */
+    private static final String SAVED = "cluster.metadata.shardwright.saved.";
+
     /** The settings of the pause that must be persistent. A stop of ILM, SLM or Watcher outlasts a restart anyway. */
     private static final List<String> HELD =
             List.of("cluster.persistent_tasks.allocation.enable", "data_streams.lifecycle.poll_interval");
@@ -25,7 +31,11 @@ public final class StandbyPause {
 
     /** Whether a refresh has begun in this cluster, and no promotion has ended since. */
     public static boolean isHeld(TargetCluster cluster) {
-        return holdsSettings(new SettingsHolds(cluster).read())
+        return isHeld(cluster, cluster.require(DataApi::storedSettings));
+    }
+
+    private static boolean isHeld(TargetCluster cluster, StoredSettings stored) {
+        return stored.persistent().containsKey(HOLDS)
                 || cluster.require(DataApi::standbyMark).isPresent();
     }
 
@@ -44,36 +54,39 @@ public final class StandbyPause {
         if (!cluster.require(DataApi::standbyMark).equals(mark)) {
             cluster.require(api -> api.putStandbyMark(mark));
         }
-        SettingsHolds holds = new SettingsHolds(cluster);
-        HeldSettings before = holds.read();
-        if (holdsSettings(before)) {
+        StoredSettings stored = cluster.require(DataApi::storedSettings);
+        if (stored.persistent().containsKey(HOLDS)) {
             return;
         }
         cluster.require(api -> api.runSnapshotPolicies(false));
-        Map<String, String> offered = values();
-        offered.keySet().retainAll(before.temporary().keySet());
-        cluster.require(api -> api.updateSettings(before.displace(Holder.STANDBY, offered)));
+        Map<String, JsonNode> settings = new TreeMap<>(Map.of(HOLDS, new TextNode("true")));
+        for (String key : HELD) {
+            if (stored.temporary().containsKey(key)) {
+                settings.put(key, new TextNode(RecoveryPause.value(key).orElseThrow()));
+                settings.put(SAVED + key, stored.persistent().getOrDefault(key, NullNode.getInstance()));
+            }
+        }
+        cluster.require(api -> api.putPersistentSettings(settings));
     }
 
     /** Starts SLM, sets the values of the snapshot again, and removes the mark. It changes no cluster that is no standby. */
     static void end(TargetCluster cluster) {
-        if (!isHeld(cluster)) {
+        StoredSettings stored = cluster.require(DataApi::storedSettings);
+        if (!isHeld(cluster, stored)) {
             return;
         }
         cluster.require(api -> api.runSnapshotPolicies(true));
-        new SettingsHolds(cluster)
-                .require(settings -> settings.release(
-                        Holder.STANDBY, Scope.PERSISTENT, holdsSettings(settings) ? values() : Map.of()));
+        Map<String, JsonNode> settings = new TreeMap<>(Map.of(HOLDS, NullNode.getInstance()));
+        for (String key : HELD) {
+            Optional<String> present =
+                    Optional.ofNullable(stored.persistent().get(key)).map(JsonNode::asText);
+            if (stored.persistent().containsKey(HOLDS)
+                    && RecoveryPause.value(key).equals(present)) {
+                settings.put(key, stored.persistent().getOrDefault(SAVED + key, NullNode.getInstance()));
+            }
+            settings.put(SAVED + key, NullNode.getInstance());
+        }
+        cluster.require(api -> api.putPersistentSettings(settings));
         cluster.require(api -> api.putStandbyMark(Optional.empty()));
-    }
-
-    private static boolean holdsSettings(HeldSettings settings) {
-        return settings.scopeOf(Holder.STANDBY).isPresent();
-    }
-
-    private static Map<String, String> values() {
-        Map<String, String> values = new TreeMap<>();
-        HELD.forEach(key -> values.put(key, RecoveryPause.value(key).orElseThrow()));
-        return values;
     }
 }

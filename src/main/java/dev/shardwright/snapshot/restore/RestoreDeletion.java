@@ -4,15 +4,12 @@ import dev.shardwright.api.snapshot.ReplacedIndex;
 import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.api.snapshot.RestoreStatus;
 import dev.shardwright.base.connection.LinkState;
-import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.base.elasticsearch.settings.Holder;
-import dev.shardwright.base.elasticsearch.settings.PartialResults;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.workflow.WaitingException;
 import dev.shardwright.base.workflow.Workflow;
 import dev.shardwright.snapshot.TestCopies;
-import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +41,10 @@ public record RestoreDeletion(RestoreWorkflow workflow, BiConsumer<Restore, Stri
         workflow.unfinished(record.get()).ifPresent(changes -> {
             if (Labels.isTrue(restore, Labels.FORCE_DELETE) || isClusterGone(at)) {
                 leftBehind.accept(restore, changes);
-                reportHolds(at, record.get());
+                // An ElasticCluster releases the hold of a swap. In an external cluster, only a user can.
+                if (at.isExternal() && record.get().replacement().isPresent()) {
+                    leftBehind.accept(restore, HeldSettings.adviceToRelease(Holder.ofSwap(restore, true)));
+                }
             } else {
                 workflow.setBack(record.get(), false);
                 List<ReplacedIndex> replaced = at.status().replaced();
@@ -64,23 +64,6 @@ public record RestoreDeletion(RestoreWorkflow workflow, BiConsumer<Restore, Stri
     private static boolean isClusterGone(RestoreRun at) {
         return at.link(at.place()) instanceof LinkState.Unusable
                 && at.references().kubernetes().isClusterDeleted(at.restore(), at.place());
-    }
-
-    /** An ElasticCluster releases the holds of a deleted Restore. In an external cluster, only a user can. */
-    private void reportHolds(RestoreRun at, RestoreRecord record) {
-        if (!at.isExternal()) {
-            return;
-        }
-        if (record.replacement().isPresent()) {
-            leftBehind.accept(
-                    at.restore(),
-                    HeldSettings.adviceToRelease(Holder.ofSwap(at.restore(), true), PartialResults.SETTINGS));
-        }
-        if (record.tuning().filter(ClusterTuning::changesRate).isPresent()) {
-            leftBehind.accept(
-                    at.restore(),
-                    HeldSettings.adviceToRelease(Holder.ofRate(at.restore(), true), List.of(RecoveryRate.SETTING)));
-        }
     }
 
     @Override

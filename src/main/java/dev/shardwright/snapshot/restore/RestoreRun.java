@@ -143,9 +143,9 @@ public class RestoreRun {
         return clusters.at(link, run::check);
     }
 
-    /** The holder of the cluster settings that the restore changes. */
-    protected Holder holder() {
-        return Holder.ofRate(restore(), isExternal());
+    /** The holder of the cluster settings that the restore changes; empty if no ElasticCluster would release them. */
+    protected Optional<Holder> holder() {
+        return isExternal() ? Optional.empty() : Optional.of(Holder.ofRate(restore()));
     }
 
     public RestoreStatusFactory report() {

@@ -55,32 +55,24 @@ public record TemporaryChanges(TargetCluster cluster) {
         }
         return new ClusterTuning(
                 wanted.map(text -> Map.of(RecoveryRate.SETTING, text)).orElse(Map.of()),
-                wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()),
-                false);
+                wanted.or(() -> ofUser).orElse(RecoveryRate.DEFAULT.text()));
     }
 
-    /** Holds the settings of the tuning. The restore also works without them, so it goes on after a refusal. */
+    /** Makes the settings of the tuning. The restore also works without them, so it goes on after a refusal. */
     public static void tune(RestoreRun at, ClusterTuning tuning) {
-        SettingsHolds holds = new SettingsHolds(at.cluster());
-        if (tuning.changesNothing()) {
-            return;
-        }
-        if (!at.isExternal()) {
-            holds.add(at.holder(), tuning.settings());
-        } else if (!holds.tryToAdd(at.holder(), tuning.settings())) {
-            // A managed service may accept the rate, and no key for a hold. Then only the record shows whose it is.
-            tuning.changedRate()
-                    .filter(rate -> !holds.read().temporary().containsKey(RecoveryRate.SETTING))
-                    .ifPresent(rate -> at.cluster()
-                            .ask(api -> api.putTransientSettings(Map.of(RecoveryRate.SETTING, Optional.of(rate)))));
+        if (!tuning.changesNothing()) {
+            new SettingsHolds(at.cluster()).offer(settings -> at.holder()
+                    .map(holder -> settings.add(holder, Scope.TRANSIENT, tuning.settings()))
+                    .orElseGet(() -> settings.set(tuning.settings())));
         }
     }
 
-    /** Releases the settings of the tuning, also those that have no receipt. */
+    /** Removes the settings of the tuning. A Restore that an earlier release has begun has them without its hold. */
     public static void endTuning(RestoreRun at, ClusterTuning tuning) {
         if (!tuning.changesNothing()) {
-            new SettingsHolds(at.cluster())
-                    .require(settings -> settings.release(at.holder(), Scope.TRANSIENT, tuning.settings()));
+            SettingsHolds holds = new SettingsHolds(at.cluster());
+            at.holder().ifPresent(holder -> holds.require(settings -> settings.release(holder::equals)));
+            holds.require(settings -> settings.unset(tuning.settings()));
         }
     }
 

@@ -70,7 +70,8 @@ class SettingsHoldsTest {
         SettingsHolds holds = new SettingsHolds(cluster);
         CompleteSearches swap = new CompleteSearches(cluster, holder);
 
-        holds.add(Holder.RESTART, Map.of(PartialResults.SEARCH, "false"));
+        holds.require(
+                settings -> settings.add(Holder.RESTART, Scope.TRANSIENT, Map.of(PartialResults.SEARCH, "false")));
         swap.begin();
         holds.require(settings -> settings.release(Holder.RESTART::equals));
 
@@ -78,7 +79,7 @@ class SettingsHoldsTest {
         assertThat(known)
                 .contains(PartialResults.SEARCH)
                 .allMatch(key -> held.path(key).asText().equals("false"));
-        assertThat(holds.read().scopeOf(holder)).contains(Scope.TRANSIENT);
+        assertThat(held.has(holder.key())).isTrue();
         swap.end();
     }
 
@@ -86,7 +87,7 @@ class SettingsHoldsTest {
         new CompleteSearches(cluster, holder).begin();
         assertThat(elastic.get(STORED).path("transient").has(holder.key())).isTrue();
 
-        String advice = HeldSettings.adviceToRelease(holder, PartialResults.SETTINGS);
+        String advice = HeldSettings.adviceToRelease(holder);
         elastic.send("PUT", "/_cluster/settings", advice.substring(advice.indexOf('{')));
     }
 

@@ -112,16 +112,15 @@ class RestoreDeletionTest {
         return external;
     }
 
+    /** Anything else that stayed there would keep the rate of the next Restore in place. */
     @Test
-    void anEventNamesTheHoldInAnExternalCluster() {
+    void oneEventNamesAllThatStaysInAnExternalCluster() {
         RestoreWorld external = external(new CheckedCluster());
         external.resource.getMetadata().setAnnotations(Map.of("shardwright.dev/force-delete", "true"));
 
         assertThat(external.delete()).isTrue();
-        assertThat(external.cluster.transientSettings).hasSize(3);
-        assertThat(external.leftBehind.getLast())
-                .contains("PUT /_cluster/settings")
-                .contains(external.cluster.transientSettings.keySet());
+        assertThat(external.cluster.transientSettings).containsOnlyKeys(RecoveryRate.SETTING);
+        assertThat(external.leftBehind).singleElement().asString().contains(RecoveryRate.SETTING + " should be null");
     }
 
     @Test

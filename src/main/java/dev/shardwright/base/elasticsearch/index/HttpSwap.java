@@ -36,7 +36,7 @@ public interface HttpSwap extends SwapApi {
 
     @Override
     default Reply<Map<String, String>> partialResultsToTurnOff() {
-        return HttpPartialResults.toTurnOff(client()::ask);
+        return HttpPartialResults.read(client()::ask).then(reading -> Reply.answer(reading.toTurnOff()));
     }
 
     @Override

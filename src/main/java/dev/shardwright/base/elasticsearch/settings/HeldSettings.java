@@ -1,7 +1,6 @@
 package dev.shardwright.base.elasticsearch.settings;
 
 import dev.shardwright.api.Legacy;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +30,15 @@ import java.util.stream.Stream;
  * If two holders end at once, each leaves the setting to the other, and the next reading finds a receipt without a hold.
  * If one ends while another begins, the next reading finds a hold without its setting.
  *
+ * <p>A hold is for work that shares a setting, or whose settings an ElasticCluster releases. A recovery is alone in its
+ * cluster, and in an external one nobody would release a rate. These know their values, and use {@link #set} and
+ * {@link #unset}.
+ *
  * @param persistent the persistent settings of the cluster, by flat key
  * @param temporary its transient settings
  */
 public record HeldSettings(Map<String, String> persistent, Map<String, String> temporary) {
     private static final String RECEIPT = Holder.PREFIX + ".held.";
-
-    /** The prefix for a value of a user that comes back at the end of the hold. */
-    private static final String SAVED = Holder.PREFIX + ".saved.";
 
     /** Each scope has its own holds. No snapshot has transient ones, and a cluster that loses all masters forgets them. */
     public enum Scope {
@@ -46,7 +46,7 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
         TRANSIENT
     }
 
-    /** Whether this key is a hold, a receipt or a saved value, which only the operator may write. */
+    /** Whether this key is one that only the operator may write, such as a hold or a receipt. */
     public static boolean isReserved(String key) {
         return key.startsWith(Holder.PREFIX);
     }
@@ -104,48 +104,37 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
         return hold(holder, scope, all);
     }
 
-    /** The update that holds persistent settings in place of a user's values, and saves those until the release. */
-    public SettingsUpdate displace(Holder holder, Map<String, String> values) {
-        Map<String, String> others = new HashMap<>(persistent);
-        others.keySet().removeAll(values.keySet());
-        SettingsUpdate update = new HeldSettings(others, temporary).hold(holder, Scope.PERSISTENT, values);
-        Map<String, Optional<String>> changes = new TreeMap<>(update.persistent());
-        values.keySet().stream()
-                .filter(setting -> !isHeld(setting, Scope.PERSISTENT))
-                .forEach(setting -> changes.put(SAVED + setting, Optional.ofNullable(persistent.get(setting))));
-        return new SettingsUpdate(changes, update.temporary());
-    }
-
     /** The update that ends the holds of these holders. */
     public SettingsUpdate release(Predicate<Holder> hasEnded) {
         return update(hasEnded, Map.of());
     }
 
-    /**
-     * The update that ends a hold, and also gives back those of these values that have no receipt. The holder knows that
-     * it has set them: an earlier release wrote no receipts, and a managed service can refuse them.
-     */
-    public SettingsUpdate release(Holder holder, Scope scope, Map<String, String> own) {
-        SettingsUpdate update = release(holder::equals);
-        Map<String, Optional<String>> changes =
-                new TreeMap<>(scope == Scope.PERSISTENT ? update.persistent() : update.temporary());
-        own.forEach((setting, value) -> {
-            if (!in(scope).containsKey(RECEIPT + setting)) {
-                changes.putAll(giveBack(setting, scope, value.equals(in(scope).get(setting))));
+    /** The update that makes those of these transient settings that have no value yet, without a hold. */
+    public SettingsUpdate set(Map<String, String> values) {
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        values.forEach((setting, value) -> changes.put(setting, Optional.of(value)));
+        changes.keySet().removeAll(temporary.keySet());
+        return new SettingsUpdate(Map.of(), changes);
+    }
+
+    /** The update that takes {@link #set} back. A setting stays if it has another value by now, or is held. */
+    public SettingsUpdate unset(Map<String, String> values) {
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        values.forEach((setting, value) -> {
+            if (value.equals(temporary.get(setting)) && !isHeld(setting, Scope.TRANSIENT)) {
+                changes.put(setting, Optional.empty());
             }
         });
-        return scope == Scope.PERSISTENT
-                ? new SettingsUpdate(changes, update.temporary())
-                : new SettingsUpdate(update.persistent(), changes);
+        return new SettingsUpdate(Map.of(), changes);
     }
 
     /**
-     * Advice for a cluster in which nobody will release a transient hold. A key with {@code *} is accepted also by a
+     * Advice for a cluster in which nobody will release the hold of a swap. A key with {@code *} is accepted also by a
      * server that does not know the setting.
      */
-    public static String adviceToRelease(Holder holder, Collection<String> settings) {
+    public static String adviceToRelease(Holder holder) {
         Map<String, Optional<String>> removed = new TreeMap<>(Map.of(holder.key(), Optional.empty()));
-        for (String setting : settings) {
+        for (String setting : PartialResults.SETTINGS) {
             removed.put(setting + "*", Optional.empty());
             removed.put(RECEIPT + setting, Optional.empty());
         }
@@ -168,7 +157,7 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
         Set<String> settings = new TreeSet<>();
         for (Holder holder : holders(scope)) {
             settings.addAll(listed(holder, scope));
-            if (ends.test(holder)) {
+            if (ends.test(holder) || isRevoked(holder, scope)) {
                 changes.put(holder.key(), Optional.empty());
             } else {
                 ofOthers.addAll(listed(holder, scope));
@@ -190,13 +179,13 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
             Map<String, Optional<String>> together;
             if (wanted.containsKey(setting)) {
                 // The first holder has chosen the value.
-                together = set(setting, in(scope).getOrDefault(setting, wanted.get(setting)));
+                together = take(setting, in(scope).getOrDefault(setting, wanted.get(setting)));
             } else if (!ofOthers.contains(setting) || isLeftToUser(setting, scope)) {
-                together = giveBack(setting, scope, isHeld(setting, scope));
+                together = giveBack(setting, scope);
             } else {
                 // Only a constant is put back. A hold from a snapshot must not choose a setting or a value.
                 boolean isLost = PartialResults.SETTINGS.contains(setting) && !isHeld(setting, scope);
-                together = isLost ? set(setting, PartialResults.OFF) : Map.of();
+                together = isLost ? take(setting, PartialResults.OFF) : Map.of();
             }
             if (!together.entrySet().stream().allMatch(change -> has(scope, change))) {
                 changes.putAll(together);
@@ -205,17 +194,25 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
         return changes;
     }
 
-    private static Map<String, Optional<String>> set(String setting, String value) {
+    /**
+     * Whether a setting of an external holder was removed. That ends its hold: the resource may be gone, and the
+     * setting would then be put back for ever.
+     */
+    private boolean isRevoked(Holder holder, Scope scope) {
+        return holder.isExternal() && !in(scope).keySet().containsAll(listed(holder, scope));
+    }
+
+    private static Map<String, Optional<String>> take(String setting, String value) {
         return Map.of(setting, Optional.of(value), RECEIPT + setting, Optional.of(value));
     }
 
-    private Map<String, Optional<String>> giveBack(String setting, Scope scope, boolean hasOwnValue) {
+    private Map<String, Optional<String>> giveBack(String setting, Scope scope) {
         Map<String, Optional<String>> changes = new HashMap<>();
-        Stream.of(RECEIPT + setting, SAVED + setting)
-                .filter(in(scope)::containsKey)
-                .forEach(key -> changes.put(key, Optional.empty()));
-        if (hasOwnValue) {
-            changes.put(setting, Optional.ofNullable(in(scope).get(SAVED + setting)));
+        if (in(scope).containsKey(RECEIPT + setting)) {
+            changes.put(RECEIPT + setting, Optional.empty());
+        }
+        if (isHeld(setting, scope)) {
+            changes.put(setting, Optional.empty());
         }
         return changes;
     }
@@ -226,7 +223,7 @@ public record HeldSettings(Map<String, String> persistent, Map<String, String> t
 
     private List<Holder> holders(Scope scope) {
         return in(scope).keySet().stream()
-                .filter(key -> isReserved(key) && !key.startsWith(RECEIPT) && !key.startsWith(SAVED))
+                .filter(key -> key.startsWith(Holder.PREFIX + "_"))
                 .map(Holder::new)
                 .toList();
     }

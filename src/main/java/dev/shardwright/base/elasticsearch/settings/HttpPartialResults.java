@@ -25,10 +25,12 @@ public final class HttpPartialResults {
         <T> Reply<T> ask(Request<T> request);
     }
 
-    public static Reply<Map<String, String>> toTurnOff(Client client) {
+    /** @param settings all persistent and transient settings */
+    public record Reading(HeldSettings settings, Map<String, String> toTurnOff) {}
+
+    public static Reply<Reading> read(Client client) {
         return client.ask(Request.get(NODES, Nodes.class, Nodes::members))
-                .then(members -> client.ask(Request.get(
-                        SETTINGS, Sections.class, sections -> sections.read().toTurnOff(members))));
+                .then(members -> client.ask(Request.get(SETTINGS, Sections.class, sections -> sections.read(members))));
     }
 
     record Nodes(@JsonProperty("_nodes") Asked asked, Optional<Map<String, Node>> nodes) {
@@ -53,8 +55,9 @@ public final class HttpPartialResults {
             FlatSettings persistent,
             @JsonProperty("transient") FlatSettings temporary,
             Optional<FlatSettings> defaults) {
-        PartialResults read() {
-            return PartialResults.of(persistent, temporary, defaults.orElse(new FlatSettings(Map.of())));
+        Reading read(List<PartialResults.Member> members) {
+            PartialResults all = PartialResults.of(persistent, temporary, defaults.orElse(new FlatSettings(Map.of())));
+            return new Reading(all.settings(), all.toTurnOff(members));
         }
     }
 }

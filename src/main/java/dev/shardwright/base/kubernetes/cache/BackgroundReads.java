@@ -91,6 +91,11 @@ public final class BackgroundReads<T> {
         return Optional.ofNullable(entries.get(resource)).flatMap(Entry::result);
     }
 
+    /** Whether there has been a request for the resource, also one that still runs. */
+    public boolean wasAsked(ResourceID resource) {
+        return entries.containsKey(resource);
+    }
+
     public void forget(ResourceID resource) {
         entries.remove(resource);
     }

@@ -12,7 +12,6 @@ import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
 import dev.shardwright.base.elasticsearch.answer.Requests;
 import dev.shardwright.base.elasticsearch.answer.ServerState;
-import dev.shardwright.base.elasticsearch.cluster.DynamicSettings;
 import dev.shardwright.base.elasticsearch.cluster.ElasticsearchApi;
 import dev.shardwright.base.elasticsearch.cluster.HttpElasticsearch;
 import dev.shardwright.base.elasticsearch.cluster.IndexInfo;
@@ -22,7 +21,6 @@ import dev.shardwright.base.elasticsearch.http.ClusterClient;
 import dev.shardwright.base.elasticsearch.http.Limits;
 import dev.shardwright.base.elasticsearch.http.Request;
 import dev.shardwright.base.elasticsearch.license.HttpLicense;
-import dev.shardwright.base.elasticsearch.settings.HeldSettings;
 import dev.shardwright.base.elasticsearch.settings.HttpPartialResults;
 import dev.shardwright.base.elasticsearch.settings.SettingsUpdate;
 import dev.shardwright.base.elasticsearch.target.Endpoint;
@@ -73,13 +71,16 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
     public Reply<ClusterFacts> facts() {
         return Requests.untilFailure(requests -> {
             var state = requests.answer(cluster.state());
+            var health = requests.answer(cluster.health());
+            Shutdowns shutdowns = requests.answer(shutdowns());
+            var reading = requests.answer(HttpPartialResults.read(client::ask));
             return new ClusterFacts(
                     state.view(),
                     state.shards(),
-                    requests.answer(cluster.health()).status(),
-                    requests.answer(shutdowns()),
-                    requests.answer(settings()),
-                    requests.answer(HttpPartialResults.toTurnOff(client::ask)),
+                    health.status(),
+                    shutdowns,
+                    reading.settings(),
+                    reading.toTurnOff(),
                     requests.answer(hasDesiredNodes()));
         });
     }
@@ -101,14 +102,6 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                                         "Elasticsearch refuses requests, because " + ServerState.HeapFull.describe()
                                                 + ".")
                                 : Reply.answer(shutdowns));
-    }
-
-    private Reply<HeldSettings> settings() {
-        return client.ask(Request.get(
-                SETTINGS,
-                DynamicSettings.class,
-                all -> new HeldSettings(
-                        all.persistent().values(), all.temporary().values())));
     }
 
     /**
@@ -139,8 +132,10 @@ public final class HttpTakeover implements TakeoverApi, AutoCloseable {
                     .distinct()
                     .toList();
             List<IndexInfo> indices = requests.answer(cluster.indicesWithMappings(names));
-            Set<String> temporary =
-                    new TreeSet<>(requests.answer(settings()).temporary().keySet());
+            Set<String> temporary = new TreeSet<>(requests.answer(HttpPartialResults.read(client::ask))
+                    .settings()
+                    .temporary()
+                    .keySet());
             return new ClusterInventory(versions, plugins, indices, temporary, license(), keyOwners());
         });
     }

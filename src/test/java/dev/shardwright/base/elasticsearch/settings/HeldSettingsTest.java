@@ -6,8 +6,10 @@ import static dev.shardwright.base.elasticsearch.settings.PartialResults.EQL;
 import static dev.shardwright.base.elasticsearch.settings.PartialResults.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.shardwright.api.snapshot.Restore;
 import dev.shardwright.base.elasticsearch.settings.HeldSettings.Scope;
 import dev.shardwright.fakes.HeldInMemory;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HeldSettingsTest {
     private static final HeldSettings NONE = new HeldSettings(Map.of(), Map.of());
     private static final Holder SWAP = new Holder("cluster.metadata.shardwright_swap_Restore_orders");
+    private static final Holder RESTORE = new Holder("cluster.metadata.shardwright_rate_Restore_logs");
     private static final Map<String, String> OFF = Map.of(SEARCH, "false");
     private static final Map<String, String> BOTH_OFF = Map.of(SEARCH, "false", EQL, "false");
     private static final String RATE = "indices.recovery.max_bytes_per_sec";
@@ -86,26 +89,56 @@ class HeldSettingsTest {
         assertThat(release(seen, Holder.RESTART)).isEqualTo(byUser(NONE, scope, SEARCH, "true"));
     }
 
+    /** The swap was deleted by force, and a user has removed one setting. Nothing else would end its hold. */
+    @ParameterizedTest
+    @CsvSource({SEARCH + ", true", SEARCH + ", false", EQL + ", true", EQL + ", false"})
+    void anExternalHoldEndsWhenAUserRemovesOneOfItsSettings(String setting, boolean restarts) {
+        HeldSettings now = HeldInMemory.after(
+                hold(NONE, external("shop"), TRANSIENT, BOTH_OFF),
+                new SettingsUpdate(Map.of(), Map.of(setting, Optional.empty())));
+
+        if (restarts) {
+            now = hold(now, Holder.RESTART, TRANSIENT, BOTH_OFF);
+        }
+
+        assertThat(release(now, Holder.RESTART)).isEqualTo(NONE);
+    }
+
+    @Test
+    void anExternalHoldOutlastsOtherHolders() {
+        HeldSettings alone = hold(NONE, external("shop"), TRANSIENT, BOTH_OFF);
+
+        for (Holder other : List.of(Holder.RESTART, SWAP, external("test"))) {
+            assertThat(release(hold(alone, other, TRANSIENT, OFF), other)).isEqualTo(alone);
+        }
+    }
+
+    private static Holder external(String namespace) {
+        Restore restore = new Restore();
+        restore.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(namespace)
+                .withName("orders")
+                .build());
+        return Holder.ofSwap(restore, true);
+    }
+
     @Test
     void aRateHidesAPersistentOneAndKeepsTheValueOfItsFirstHolder() {
         HeldSettings own = byUser(NONE, PERSISTENT, RATE, "9mb");
         HeldSettings both =
-                hold(hold(own, Holder.ATTEMPT, TRANSIENT, Map.of(RATE, "0")), SWAP, TRANSIENT, Map.of(RATE, "1mb"));
+                hold(hold(own, RESTORE, TRANSIENT, Map.of(RATE, "0")), SWAP, TRANSIENT, Map.of(RATE, "1mb"));
 
         assertThat(both.temporary()).containsEntry(RATE, "0");
-        assertThat(release(release(both, Holder.ATTEMPT), SWAP)).isEqualTo(own);
+        assertThat(release(release(both, RESTORE), SWAP)).isEqualTo(own);
     }
 
     @Test
-    void aDisplacedValueComesBackUnlessTheUserHasSetAnother() {
-        HeldSettings own = byUser(NONE, PERSISTENT, "a", "5m");
-        HeldSettings held = HeldInMemory.after(own, own.displace(Holder.STANDBY, Map.of("a", "3650d", "b", "none")));
+    void theKeysOfAStandbyAreNoHolds() {
+        HeldSettings standby = new HeldSettings(
+                Map.of("cluster.metadata.shardwright.standby", "true", "cluster.metadata.shardwright.saved.a", "5m"),
+                Map.of());
 
-        assertThat(held.persistent()).containsEntry("a", "3650d").containsEntry("b", "none");
-        assertThat(release(held, Holder.RESTART)).isEqualTo(held);
-        assertThat(release(held, Holder.STANDBY)).isEqualTo(own);
-        assertThat(release(byUser(held, PERSISTENT, "a", "1m"), Holder.STANDBY).persistent())
-                .isEqualTo(Map.of("a", "1m"));
+        assertThat(standby.release(any -> true).changesNothing()).isTrue();
     }
 
     @ParameterizedTest
@@ -127,17 +160,16 @@ class HeldSettingsTest {
     }
 
     @Test
-    void aValueWithoutAReceiptIsGivenBackOnlyByTheHolderThatKnowsIt() {
-        HeldSettings stored = byUser(NONE, TRANSIENT, RATE, "0");
+    void aValueWithoutAHoldIsRemovedOnlyByWorkThatKnowsIt() {
+        HeldSettings stored = HeldInMemory.after(NONE, NONE.set(Map.of(RATE, "0")));
 
-        assertThat(stored.release(SWAP::equals).changesNothing()).isTrue();
-        assertThat(stored.release(SWAP, TRANSIENT, Map.of(RATE, "1mb")).changesNothing())
-                .isTrue();
-        assertThat(HeldInMemory.after(stored, stored.release(SWAP, TRANSIENT, Map.of(RATE, "0"))))
-                .isEqualTo(NONE);
-        HeldSettings ofAnother = hold(NONE, Holder.ATTEMPT, TRANSIENT, Map.of(RATE, "0"));
-        assertThat(ofAnother.release(SWAP, TRANSIENT, Map.of(RATE, "0")).changesNothing())
-                .isTrue();
+        assertThat(stored).isEqualTo(byUser(NONE, TRANSIENT, RATE, "0"));
+        assertThat(stored.set(Map.of(RATE, "1mb")).changesNothing()).isTrue();
+        assertThat(stored.release(any -> true).changesNothing()).isTrue();
+        assertThat(stored.unset(Map.of(RATE, "1mb")).changesNothing()).isTrue();
+        assertThat(HeldInMemory.after(stored, stored.unset(Map.of(RATE, "0")))).isEqualTo(NONE);
+        HeldSettings ofAnother = hold(NONE, RESTORE, TRANSIENT, Map.of(RATE, "0"));
+        assertThat(ofAnother.unset(Map.of(RATE, "0")).changesNothing()).isTrue();
     }
 
     @Test

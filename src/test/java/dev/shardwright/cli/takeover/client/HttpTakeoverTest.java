@@ -84,9 +84,10 @@ class HttpTakeoverTest {
                    "esql.query.allow_partial_results": "true", "xpack.eql.default_allow_partial_results": "true"}}""".formatted(1 + silent, silent, version, config));
         ClusterClient client = new ClusterClient(target, new Limits(Duration.ofSeconds(15), Duration.ofSeconds(60)));
         try {
-            assertThat(HttpPartialResults.toTurnOff(client::ask)
+            assertThat(HttpPartialResults.read(client::ask)
                             .asOptional()
                             .orElseThrow()
+                            .toTurnOff()
                             .keySet())
                     .map(key -> key.substring(0, key.indexOf('.')))
                     .containsExactlyInAnyOrder(expected.split(" ", -1));

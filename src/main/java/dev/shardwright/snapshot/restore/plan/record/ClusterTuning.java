@@ -1,5 +1,6 @@
 package dev.shardwright.snapshot.restore.plan.record;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.cluster.RecoveryRate;
@@ -16,10 +17,10 @@ import java.util.TreeMap;
  *
  * @param settings those to set. The cluster had none of them
  * @param rate the limit on recoveries during the restore
- * @param pausesPolicies has no effect. Stored records have it
  */
-@Legacy(upTo = "fd610463", partly = true)
-public record ClusterTuning(Map<String, String> settings, String rate, boolean pausesPolicies) {
+@JsonIgnoreProperties("pausesPolicies")
+@Legacy(upTo = "e9a5979c", partly = true)
+public record ClusterTuning(Map<String, String> settings, String rate) {
     public static Optional<String> rateIn(RestoreSpec spec) {
         return Optional.ofNullable(spec.maxBytesPerSec())
                 .map(text -> text.toLowerCase(Locale.ROOT).replace("unlimited", RecoveryRate.UNLIMITED.text()));
@@ -29,7 +30,7 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
     public ClusterTuning onlyOf(RestoreSpec spec, Set<String> others) {
         Map<String, String> own = new TreeMap<>(settings);
         own.entrySet().removeIf(setting -> !isRateOf(spec, setting) && !others.contains(setting.getKey()));
-        return new ClusterTuning(own, rate, false);
+        return new ClusterTuning(own, rate);
     }
 
     private static boolean isRateOf(RestoreSpec spec, Map.Entry<String, String> setting) {
@@ -40,7 +41,7 @@ public record ClusterTuning(Map<String, String> settings, String rate, boolean p
     public ClusterTuning with(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(settings);
         all.putAll(more);
-        return new ClusterTuning(all, rate, pausesPolicies);
+        return new ClusterTuning(all, rate);
     }
 
     public boolean changesRate() {

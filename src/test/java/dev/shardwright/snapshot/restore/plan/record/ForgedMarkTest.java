@@ -99,12 +99,11 @@ class ForgedMarkTest {
     }
 
     @Test
-    void clusterSettingsAndThePauseOfIlmStay() {
+    void clusterSettingsStay() {
         begin("indices: [a]");
         ClusterTuning tuning = new ClusterTuning(
                 Map.of("cluster.routing.allocation.enable", "none", "indices.recovery.max_bytes_per_sec", "10mb"),
-                "10mb",
-                true);
+                "10mb");
         runWith(record("a", "a", Map.of())
                 .with(CoverageBuilder.builder().tuning(tuning).build()));
         assertThat(world.written.stream().flatMap(status -> RestoreRecord.of(status).stream()))
@@ -120,7 +119,7 @@ class ForgedMarkTest {
                 RecoveryRate.UNLIMITED.text(),
                 "cluster.routing.allocation.node_concurrent_incoming_recoveries",
                 "0");
-        ClusterTuning genuine = new ClusterTuning(own, "0", false);
+        ClusterTuning genuine = new ClusterTuning(own, "0");
         assertThat(genuine.with(Map.of("action.destructive_requires_name", "true"))
                         .onlyOf(world.resource.getSpec(), RecoveryPause.ONLY_PRIMARIES.keySet()))
                 .isEqualTo(genuine);

@@ -163,11 +163,11 @@ public class RestoreFromBucketTest {
 
     @Test
     void limitIsNamedOnlyIfItHoldsTheRestore() {
-        ClusterTuning limited = new ClusterTuning(Map.of(), "40mb", false);
+        ClusterTuning limited = new ClusterTuning(Map.of(), "40mb");
         assertThat(limited.limitAfter(400L << 20, Duration.ofSeconds(11)).orElseThrow())
                 .contains(RecoveryRate.SETTING, "40mb");
         assertThat(limited.limitAfter(400L << 20, Duration.ofMinutes(5))).isEmpty();
-        assertThat(new ClusterTuning(Map.of(), "0b", false).limitAfter(400L << 20, Duration.ofSeconds(11)))
+        assertThat(new ClusterTuning(Map.of(), "0b").limitAfter(400L << 20, Duration.ofSeconds(11)))
                 .isEmpty();
     }
 
