@@ -42,25 +42,25 @@ import java.util.Set;
  * In a standby, it restores over the {@link StandbyIndices}, and only a promotion ends the pause.
  */
 public final class RecoveringRestore extends RestoreWorkflow {
-    private final AttemptRun at;
+    private final AttemptRun attempt;
     private Optional<Instant> nodeMissingSince = Optional.empty();
 
-    public RecoveringRestore(AttemptRun at) {
-        super(at);
-        this.at = at;
+    public RecoveringRestore(AttemptRun attempt) {
+        super(attempt);
+        this.attempt = attempt;
     }
 
     @Override
     public void run() {
         until(Step.Verifying, this::pauseAgain);
         if (at.isNew()) {
-            at.standby().ifPresent(StandbyIndices::continueUnchangedRefresh);
+            attempt.standby().ifPresent(StandbyIndices::continueUnchangedRefresh);
         }
-        if (check(new RecoveryPreparation(at)::run)) {
+        if (check(new RecoveryPreparation(attempt)::run)) {
             RestoredShards shards = new RestoredShards(at, LeftOutData::optional, this::failure);
             // The status can be outdated, so each run looks for the data of clients.
-            until(Step.Verifying, record -> at.standby().ifPresent(StandbyIndices::requireOwnData));
-            until(Step.Preparing, record -> new AttemptStarter(at, record, this::request).start());
+            until(Step.Verifying, record -> attempt.standby().ifPresent(StandbyIndices::requireOwnData));
+            until(Step.Preparing, record -> new AttemptStarter(attempt, record, this::request).start());
             until(Step.Restoring, record -> copy(record, shards));
             until(Step.Verifying, record -> verify(record, shards));
             end(setBack());
@@ -74,9 +74,9 @@ public final class RecoveringRestore extends RestoreWorkflow {
     private void pauseAgain(RestoreRecord record) {
         requireFeaturesRestored(record);
         if (!RestoreMark.showsSuccess(at.restore(), new Marks(at.cluster()).all())
-                && at.isAwaited()
-                && at.standby().map(StandbyIndices::hasOnlyOwnData).orElse(true)) {
-            RecoveryPause.begin(at.cluster(), at.isBesideOriginal());
+                && attempt.isAwaited()
+                && attempt.standby().map(StandbyIndices::hasOnlyOwnData).orElse(true)) {
+            RecoveryPause.begin(at.cluster(), attempt.isBesideOriginal());
         }
     }
 
@@ -97,7 +97,7 @@ public final class RecoveringRestore extends RestoreWorkflow {
     /** The request for the indices. The global state and the features are back already. */
     @Override
     public NewRestore request(RestoreRecord record) {
-        return at.request(record.namesWithMembers(), Set.of());
+        return attempt.request(record.namesWithMembers(), Set.of());
     }
 
     /** Waits for the shards, and helps those that a setting keeps from all nodes. */
@@ -106,13 +106,13 @@ public final class RecoveringRestore extends RestoreWorkflow {
         RestoreRecord record = started;
         RestoreProgress progress;
         do {
-            RestoreRecord adjusted = new IndexSettingOverrides(at, shards).adjust(record);
+            RestoreRecord adjusted = new IndexSettingOverrides(attempt, shards).adjust(record);
             progress = shards.await(adjusted, now -> needsHelp(adjusted, now));
             record = adjusted;
         } while (!progress.isDone());
         Set<String> restored = record.targets().keySet();
-        at.standby().ifPresent(standby -> standby.removeOthersThan(restored));
-        shards.end(at.terms().isIsolated() ? record : new LeftOutData(at).afterCopy(record, progress), progress);
+        attempt.standby().ifPresent(standby -> standby.removeOthersThan(restored));
+        shards.end(at.terms().isIsolated() ? record : new LeftOutData(attempt).afterCopy(record, progress), progress);
     }
 
     /** Whether no node takes a shard, or one of dispensable data has failed. */
@@ -149,7 +149,7 @@ public final class RecoveringRestore extends RestoreWorkflow {
             return;
         }
         // Only the indices of a standby had files of the snapshot, which Elasticsearch has not read again.
-        new RestoreEvidence(at, at.standby().isPresent() ? record : record.overwriting(List.of()))
+        new RestoreEvidence(at, attempt.standby().isPresent() ? record : record.overwriting(List.of()))
                 .compared(comparison, RecoveryRecord.in(record).leftOut().isEmpty());
         verifier.end(comparison, RestoreVerifier.SETTING_BACK);
     }
@@ -190,8 +190,8 @@ public final class RecoveringRestore extends RestoreWorkflow {
         TemporaryChanges.setBack(at, record, () -> {
             if (hasSucceeded && !at.terms().isIsolated()) {
                 new RecoveredPolicies(at, record).resume();
-                if (at.kind() == AttemptKind.REFRESH) {
-                    new StandbyIndices(at).markAsComplete(record);
+                if (attempt.kind() == AttemptKind.REFRESH) {
+                    new StandbyIndices(attempt).markAsComplete(record);
                 } else {
                     endPause();
                 }
@@ -218,7 +218,7 @@ public final class RecoveringRestore extends RestoreWorkflow {
         RestoreStatus result = at.report().ended(record, at.counts(), text).toBuilder()
                 .overridden(recovery.overridden().stream().limit(1000).toList())
                 .leftOut(recovery.leftOut().stream().limit(200).toList())
-                .record(at.kind() == AttemptKind.REFRESH && !at.report().hasFailed() ? record.text() : null)
+                .record(attempt.kind() == AttemptKind.REFRESH && !at.report().hasFailed() ? record.text() : null)
                 .build();
         RestoreMark mark = RestoreMark.ended(at.spec(), result);
         at.mark(mark.succeeded() ? mark : mark.failedWith(record.withMarks(null)));
