@@ -61,7 +61,9 @@ public class RestoreStarter {
         RestoreRecord started = leaveOutAliases(planned.made() == null ? withExcuses(found, planned) : planned);
         at.run().write(at.report().restoring(started));
         if (planned.made() == null) {
-            String why = at.terms().hasNothingToLose() ? "no client has written to it" : "spec.conflict is Overwrite";
+            String why = at.terms().hasNothingToLose()
+                    ? "a Migration or a recovery replaces it"
+                    : "spec.conflict is Overwrite";
             String with = " with " + started.place().describe();
             started.inTheWay().keySet().forEach(index -> DecisionLog.write("overwrites index " + index + with, why));
             started.coverage()

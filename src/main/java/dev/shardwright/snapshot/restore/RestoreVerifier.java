@@ -48,7 +48,8 @@ public record RestoreVerifier(RestoreRun at, RestoreRecord record, RestoredShard
     public void verify(Function<CountIndex, Counted> count, String next) {
         Optional<Comparison> comparison =
                 compare(all -> all.stream().collect(Collectors.toMap(CountIndex::name, count)));
-        new RestoreEvidence(at, record).compared(comparison, true);
+        // An attempt that has lost its owner ends here, and can have left out a part of the snapshot.
+        new RestoreEvidence(at, record).compared(comparison, record.coverage().recovery() == null);
         end(comparison, next);
     }
 
