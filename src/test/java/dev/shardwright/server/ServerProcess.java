@@ -29,12 +29,16 @@ final class ServerProcess {
     private static final Duration START = Duration.ofMinutes(5);
     private static final Map<String, ServerProcess> STARTED = new TreeMap<>();
 
-    /** The disk of this machine is not the subject of a test, and no node could take a replica. */
+    /**
+     * The disk of this machine is not the subject of a test, and no node could take a replica. Each update of the
+     * cluster's information would remove the blocks read_only_allow_delete that tests have set.
+     */
     private static final String SETTINGS = """
             cluster.name: %1$s
             node.name: %1$s-node-0
             path.repo: ["%2$s"]
             cluster.routing.allocation.disk.watermark: {low: 30mb, high: 20mb, flood_stage: 10mb}
+            cluster.info.update.interval: 24h
             xpack.security.authc.reserved_realm.enabled: false
             xpack.security.authc.password_hashing.algorithm: bcrypt4
             xpack.security.authc.realms.file.file1.order: -100
