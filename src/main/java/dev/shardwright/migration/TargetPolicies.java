@@ -31,12 +31,16 @@ import dev.shardwright.migration.plan.TargetRequest;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.migration.snapshots.CopyRound;
 import dev.shardwright.snapshot.restore.IlmResumption;
+import dev.shardwright.snapshot.restore.RestoredIndices;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
+import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.select.IndexRenaming;
 import dev.shardwright.snapshot.verification.IndexOrigin;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,18 +130,34 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         List<PendingPolicy> pending = migration.getStatus().pendingPolicies();
         Accepted<PendingPolicy> accepted =
                 MigrationStatusFactory.isFromMark(migration) ? ownPart(pending) : Accepted.whole(pending);
+        return start(accepted.own(), policies.get(), migration.getStatus().switchedAt())
+                .withCause(accepted.remark()::concat);
+    }
+
+    /** ILM acts on the saved step as soon as a copy has its policy, so the steps are judged before that, and afterwards. */
+    private Message start(List<PendingPolicy> pending, Set<String> policies, String copiedAt) {
         Map<String, Optional<String>> wanted = new TreeMap<>();
-        accepted.own()
-                .forEach(policy -> policy.indices().forEach(index -> wanted.put(index, Optional.of(policy.name()))));
-        set(wanted, WAY_OUT);
-        if (!migration.getSpec().copiesDocuments()) {
-            resume(wanted.keySet(), policies.get(), migration.getStatus().switchedAt());
+        pending.forEach(policy -> policy.indices().forEach(index -> wanted.put(index, Optional.of(policy.name()))));
+        if (migration.getSpec().copiesDocuments()) {
+            set(wanted, WAY_OUT);
+            return lacking(pending, policies);
         }
-        return lacking(accepted.own(), policies.get()).withCause(accepted.remark()::concat);
+        Set<String> copies = Set.copyOf(wanted.keySet());
+        List<IndexDetails> found = new RestoredIndices(clusters.target()).read(copies);
+        Set<String> unmanaged = new HashSet<>(copies);
+        unmanaged.removeAll(ManagedBy.of(found).keySet());
+        resume(copies, unmanaged, policies, copiedAt);
+        Set<String> withheld = IlmResumptionRule.withUnfinishedCopy(found);
+        wanted.keySet().removeAll(withheld);
+        set(wanted, WAY_OUT);
+        resume(copies, wanted.keySet(), policies, copiedAt);
+        String remark =
+                withheld.isEmpty() ? "" : ". " + IlmResumptionRule.UNFINISHED_COPY.formatted(ShortList.of(withheld));
+        return lacking(pending, policies).withCause(remark::concat);
     }
 
     /**
-     * Lets ILM go on with the indices of a Migration without a cutover, which were restored with their policies.
+     * Gives the indices of a Migration without a cutover their policies.
      *
      * @return the end of the message of the result
      */
@@ -148,14 +168,9 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
                 byPolicy.computeIfAbsent(policy, first -> new ArrayList<>()).add(renamed.ofMember(index)));
         byPolicy.remove("");
         Optional<Set<String>> policies = byPolicy.isEmpty() ? Optional.empty() : policiesOfTarget();
-        if (policies.isEmpty()) {
-            return Message.NONE;
-        }
-        resume(
-                byPolicy.values().stream().flatMap(List::stream).collect(Collectors.toSet()),
-                policies.get(),
-                restore.getStatus().finishedAt());
-        return lacking(entries(byPolicy), policies.get());
+        return policies.map(names ->
+                        start(entries(byPolicy), names, restore.getStatus().finishedAt()))
+                .orElse(Message.NONE);
     }
 
     /** The names of the ILM policies of the target; empty if the copies get no policies. */
@@ -170,13 +185,14 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     /**
      * Lets ILM go on with the copies whose snapshot was taken in the middle of an action.
      *
+     * @param due the copies that may be changed
      * @param policies those that the target has
      */
-    private void resume(Set<String> copies, Set<String> policies, String copiedAt) {
+    private void resume(Set<String> copies, Set<String> due, Set<String> policies, String copiedAt) {
         Instant time = Timestamps.parse(copiedAt).orElse(Instant.MAX);
-        Map<String, IlmResumption.Refusal> refusals = tryToResume(copies, policies, time);
+        Map<String, IlmResumption.Refusal> refusals = tryToResume(copies, due, policies, time, false);
         for (int attempt = 1; attempt < ATTEMPTS && !refusals.isEmpty(); attempt++) {
-            refusals = tryToResume(refusals.keySet(), policies, time);
+            refusals = tryToResume(copies, refusals.keySet(), policies, time, attempt == ATTEMPTS - 1);
         }
         if (!refusals.isEmpty()) {
             throw new WaitingException(
@@ -188,13 +204,16 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         }
     }
 
-    private Map<String, IlmResumption.Refusal> tryToResume(Set<String> copies, Set<String> policies, Instant time) {
+    private Map<String, IlmResumption.Refusal> tryToResume(
+            Set<String> copies, Set<String> due, Set<String> policies, Instant time, boolean isLast) {
         IlmResumption ilm = new IlmResumption(clusters.target());
         Map<String, PolicyState> states = ilm.states(copies);
         IndexList all = clusters.target().require(DataApi::listIndices);
         states.keySet()
                 .retainAll(all.readable().stream()
-                        .filter(index -> policies.contains(index.settings().getOrDefault(POLICY, "")))
+                        .filter(index -> ManagedBy.policyOf(index)
+                                .map(policies::contains)
+                                .orElse(true))
                         .map(IndexDetails::name)
                         .collect(Collectors.toSet()));
         if (states.isEmpty()) {
@@ -202,7 +221,11 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
         }
         IlmFacts.After after = new IlmFacts.After.Migration(
                 time, ClusterNames.of(all, List.of()).indices());
-        return ilm.make(new IlmResumptionRule(ilm.read(after, all.readable(), states)).changes());
+        IlmResumptionRule rule = new IlmResumptionRule(ilm.read(after, all.readable(), states));
+        Map<String, List<IlmChange>> changes = rule.changes();
+        changes.keySet().retainAll(due);
+        Map<String, IlmResumption.Refusal> refusals = ilm.make(changes);
+        return isLast ? IlmResumption.replaceMoves(rule, refusals, ilm::make) : refusals;
     }
 
     /**

@@ -113,11 +113,6 @@ class MigrationLifecycleTest {
         "downsample,          rollup,                     the start",
         "forcemerge,          forcemerge,                 the start",
         "rollover,            attempt-rollover,           the start",
-        "searchable_snapshot, mount-snapshot,             the start",
-        "searchable_snapshot, ERROR mount-snapshot,       the start",
-        "searchable_snapshot, cleanup-snapshot,           the start",
-        "searchable_snapshot, swap-aliases,               the start",
-        "searchable_snapshot, delete,                     the start",
         "unknown_action,      check-something,            the start",
         "forcemerge,          segment-count,",
         "allocate,            check-allocation,",
@@ -131,6 +126,56 @@ class MigrationLifecycleTest {
         assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
         assertThat(moves(migration.target))
                 .isEqualTo(to == null ? List.of() : List.of("moves orders to " + to + " of " + action));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "searchable_snapshot, create-snapshot,      false",
+        "searchable_snapshot, cleanup-snapshot,     false",
+        "searchable_snapshot, ERROR mount-snapshot, false",
+        "searchable_snapshot, delete,               false",
+        "shrink,              ERROR shrink,         true",
+        "forcemerge,          forcemerge,           true"
+    })
+    void thePolicyBeginsAgainIfItsActionCannot(String action, String step, boolean lacksAction) {
+        ControlledMigration migration = new ControlledMigration(PROCEED);
+        migration.source.indices.get("orders").policyState = at(action, step);
+        migration.source.indices.get("orders").settings.put(ALIAS, "app");
+        if (lacksAction) {
+            migration.target.failingRequests.add("_ilm/move/orders");
+        }
+
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(migration.target.indices.get("orders").policyState).isEmpty();
+        assertThat(migration.target.indices.get("orders").settings)
+                .containsEntry(Application.POLICY, "month")
+                .containsEntry(ALIAS, "app");
+    }
+
+    @Test
+    void anIndexOfTheTargetIsNotTakenForTheResultOfACopy() {
+        ControlledMigration migration = new ControlledMigration(PROCEED);
+        migration.addIndex("day-2");
+        migration.source.indices.get("day-2").policyState = recorded("day-2");
+        migration.target.add(new FakeIndex("shrink-ob6j-day-2", "own", 1, Map.of()));
+
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(moves(migration.target)).isEmpty();
+        assertThat(migration.target.indices.get("day-2").policyState).isEmpty();
+    }
+
+    @Test
+    void anIndexBesideItsDownsampledCopyGetsNoPolicy() {
+        ControlledMigration migration = new ControlledMigration(PROCEED);
+        migration.addIndex("downsample-1h-orders");
+        migration.source.indices.get("downsample-1h-orders").settings.put("index.downsample.source.name", "orders");
+        migration.source.indices.get("orders").policyState = at("downsample", "delete");
+
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(migration.target.indices.get("orders").settings).doesNotContainKey(Application.POLICY);
+        assertThat(migration.target.indices.get("orders").policyState).isEmpty();
+        assertThat(migration.target.indices.get("logs").settings).containsKey(Application.POLICY);
+        assertThat(migration.condition("Succeeded").getMessage()).contains("can lack documents: orders.");
     }
 
     @Test
@@ -219,6 +264,9 @@ class MigrationLifecycleTest {
         "shrink,     check-shrink-allocation,       true",
         "shrink,     ERROR shrink,                  true",
         "downsample, rollup,                        true",
+        "searchable_snapshot, forcemerge,           true",
+        "searchable_snapshot, create-snapshot,      true",
+        "searchable_snapshot, check-not-write-index, false",
         "shrink,     wait-for-shard-history-leases, false",
         "downsample, check-ts-end-time-passed,      false",
         "rollover,   check-rollover-ready,          false"

@@ -9,6 +9,7 @@ import dev.shardwright.snapshot.restore.IlmResumption;
 import dev.shardwright.snapshot.restore.RestoreRun;
 import dev.shardwright.snapshot.restore.RestoredIndices;
 import dev.shardwright.snapshot.restore.RestoredStreams;
+import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
@@ -31,6 +32,10 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
     void resume() {
         List<IndexDetails> restored = new RestoredIndices(at.cluster())
                 .read(record.targetNames()).stream().filter(record::hasMade).toList();
+        restored.stream()
+                .filter(index -> ManagedBy.policyOf(index).isEmpty())
+                .forEach(index ->
+                        giveBack(index.name(), record.coverage().policies().get(index.name())));
         // An index whose policy was removed by its setting keeps its state.
         Map<String, PolicyState> states =
                 new IlmResumption(at.cluster()).states(ManagedBy.of(restored).keySet());
@@ -58,7 +63,7 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
         if (at.status().lifecycles() == null) {
             report.status().ifPresent(result -> at.update(status -> status.lifecycles(result)));
         }
-        removePolicies(restored, refused);
+        removePolicies(refused);
     }
 
     /**
@@ -78,23 +83,36 @@ record RecoveredPolicies(RestoreRun at, RestoreRecord record) {
                 snapshot.flatMap(MemberNames::recordedIn).orElse(Map.of()),
                 record.missing().keySet());
         IlmResumption ilm = new IlmResumption(at.cluster());
-        return ilm.make(new IlmResumptionRule(ilm.read(after, restored, states)).changes());
+        IlmResumptionRule rule = new IlmResumptionRule(ilm.read(after, restored, states));
+        return IlmResumption.replaceMoves(rule, make(rule.changes()), this::make);
+    }
+
+    private Map<String, IlmResumption.Refusal> make(Map<String, List<IlmChange>> changes) {
+        Map<String, ManagedBy> lost = IlmResumption.lostBy(changes);
+        if (!lost.isEmpty()) {
+            at.save(record.withPolicies(lost));
+        }
+        return new IlmResumption(at.cluster()).make(changes);
     }
 
     /**
      * Removes the policies of the refused indices, and sets their age and the settings of their rollover again, so that
      * the name of the policy is enough to resume it. The record has these settings for a run that was interrupted.
      */
-    private void removePolicies(List<IndexDetails> restored, Map<String, ManagedBy> refused) {
-        RestoreRecord saved = refused.isEmpty() ? record : at.save(record.withPolicies(refused));
-        refused.keySet().forEach(index -> at.cluster().require(api -> api.removePolicy(index)));
-        for (IndexDetails index : restored) {
-            ManagedBy lost = saved.coverage().policies().get(index.name());
-            boolean isRemoved = refused.containsKey(index.name())
-                    || ManagedBy.policyOf(index).isEmpty();
-            if (isRemoved && lost != null && !lost.settings().isEmpty()) {
-                at.cluster().ask(api -> api.putSettings(index.name(), lost.asChanges()));
-            }
+    private void removePolicies(Map<String, ManagedBy> refused) {
+        if (!refused.isEmpty()) {
+            at.save(record.withPolicies(refused));
+        }
+        refused.forEach((index, lost) -> {
+            at.cluster().require(api -> api.removePolicy(index));
+            giveBack(index, lost);
+        });
+    }
+
+    /** Sets what an index has lost with its state, if anything. */
+    private void giveBack(String index, ManagedBy lost) {
+        if (lost != null && !lost.settings().isEmpty()) {
+            at.cluster().ask(api -> api.putSettings(index, lost.asChanges()));
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.shardwright.snapshot.restore.plan.TemporaryRefusalRule;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
+import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Reads the facts for the {@link IlmResumptionRule}, and makes its changes. */
 public record IlmResumption(TargetCluster cluster) {
@@ -39,25 +41,27 @@ public record IlmResumption(TargetCluster cluster) {
     }
 
     public IlmFacts read(IlmFacts.After after, List<IndexDetails> indices, Map<String, PolicyState> states) {
+        // This read is expensive, and no rollover is repeated for indices that get no policy.
+        boolean needsRollovers = !(after instanceof IlmFacts.After.Restore restore) || restore.keepsPolicies();
         return new IlmFacts(
                 after,
                 indices,
                 states,
-                cluster.require(api -> api.rollovers(List.copyOf(states.keySet()))),
+                needsRollovers ? cluster.require(api -> api.rollovers(List.copyOf(states.keySet()))) : Map.of(),
                 cluster.ask(DataApi::dataStreams),
                 cluster.ask(DataApi::aliases));
     }
 
     /**
      * Makes the changes of each index until one is refused, and returns the refusals by index. After a temporary one,
-     * the workflow waits. The last changes of settings are sent together, because thousands of indices can need them.
+     * the workflow waits. Lone changes of settings are sent together, because thousands of indices can need them.
      */
     public Map<String, Refusal> make(Map<String, List<IlmChange>> changes) {
         Map<String, Refusal> refusals = new TreeMap<>();
         Map<IlmChange.PutSettings, List<String>> alike = new LinkedHashMap<>();
         changes.forEach((index, ofIndex) -> {
             for (IlmChange change : ofIndex) {
-                if (change instanceof IlmChange.PutSettings put && change.equals(ofIndex.getLast())) {
+                if (change instanceof IlmChange.PutSettings put && ofIndex.size() == 1) {
                     alike.computeIfAbsent(put, first -> new ArrayList<>()).add(index);
                 } else if (make(index, change) instanceof Outcome.Refused<?>(var why)) {
                     refusals.put(index, lasting(change, why));
@@ -69,6 +73,35 @@ public record IlmResumption(TargetCluster cluster) {
                 .put(indices, put.settings())
                 .forEach((index, why) -> refusals.put(index, lasting(put, why))));
         return refusals;
+    }
+
+    /** What the indices lose by these changes, which must be recorded first. */
+    public static Map<String, ManagedBy> lostBy(Map<String, List<IlmChange>> changes) {
+        Map<String, ManagedBy> lost = new TreeMap<>();
+        changes.forEach((index, ofIndex) -> ofIndex.forEach(change -> {
+            if (change instanceof IlmChange.RemoveState removal) {
+                lost.put(index, removal.lost());
+            }
+        }));
+        return lost;
+    }
+
+    /** Replaces the refused moves as far as the rule can, and returns the refusals that are left. */
+    public static Map<String, Refusal> replaceMoves(
+            IlmResumptionRule rule,
+            Map<String, Refusal> refusals,
+            Function<Map<String, List<IlmChange>>, Map<String, Refusal>> make) {
+        Map<String, List<IlmChange>> instead = new TreeMap<>();
+        refusals.forEach((index, refusal) -> {
+            if (refusal.change() instanceof IlmChange.Move) {
+                instead.put(index, rule.insteadOfMove(index));
+            }
+        });
+        instead.values().removeIf(List::isEmpty);
+        Map<String, Refusal> left = new TreeMap<>(refusals);
+        left.keySet().removeAll(instead.keySet());
+        left.putAll(make.apply(instead));
+        return left;
     }
 
     private static Refusal lasting(IlmChange change, ErrorResponse why) {
@@ -87,7 +120,7 @@ public record IlmResumption(TargetCluster cluster) {
             case IlmChange.DeleteResult(var result) -> {
                 RestoredIndices indices = new RestoredIndices(cluster);
                 indices.read(List.of(result)).forEach(indices::unblock);
-                cluster.deleteIndex(result, "ILM downsamples " + index + " again");
+                cluster.deleteIndex(result, "ILM makes it again from " + index);
                 yield new Outcome.Accepted<>(new Done());
             }
             case IlmChange.Move(var from, var step) -> cluster.ask(api -> api.moveToStep(index, from, step));

@@ -13,6 +13,7 @@ import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.lifecycle.Rollovers;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
+import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import java.time.Instant;
@@ -40,20 +41,30 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         for (String name : asked) {
             known.getOrDefault(name, Optional.ofNullable(states.get(name)).flatMap(PolicyState::policy))
                     .ifPresent(policy -> managed.put(
-                            name, record.coverage().policies().getOrDefault(name, new ManagedBy(policy, Map.of()))));
+                            name,
+                            new ManagedBy(
+                                    policy,
+                                    Optional.ofNullable(
+                                                    record.coverage().policies().get(name))
+                                            .map(ManagedBy::settings)
+                                            .orElse(Map.of()))));
         }
         if (managed.isEmpty()) {
             return managed;
         }
         Instant start = Timestamps.parse(at.restore().getStatus().startedAt()).orElseThrow();
         IlmFacts.After after =
-                new IlmFacts.After.Restore(start, managed, at.spec().keepsPolicies());
+                new IlmFacts.After.Restore(start, Map.copyOf(managed), at.spec().keepsPolicies());
         List<IndexDetails> indices = new RestoredIndices(at.cluster()).read(managed.keySet());
         IlmFacts facts = new IlmResumption(at.cluster())
                 .read(after, indices.stream().filter(record::hasMade).toList(), states);
         Set<String> withState = new HashSet<>(states.keySet());
         withState.removeAll(change(facts));
-        reportWhatIsLeft(facts, managed.keySet(), withState);
+        for (String index : IlmResumptionRule.withUnfinishedCopy(facts.indices())) {
+            report.unfinishedCopy(index);
+            managed.remove(index);
+        }
+        reportWhatIsLeft(facts, managed, withState);
         Optional<Set<String>> existing = at.cluster().ask(DataApi::lifecyclePolicies);
         managed.values().stream()
                 .map(ManagedBy::policy)
@@ -83,7 +94,7 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
             if (!at.spec().keepsPolicies() && present.isPresent()) {
                 known.put(index.name(), Optional.empty()); // A user has given it a policy already.
             } else if (at.spec().keepsPolicies()
-                    && !record.coverage().policies().containsKey(index.name())) {
+                    && (present.isPresent() || !record.coverage().policies().containsKey(index.name()))) {
                 known.put(index.name(), present);
             }
         }
@@ -93,12 +104,7 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
     /** Makes the changes, and returns the indices whose policy begins again. */
     private Set<String> change(IlmFacts facts) {
         Map<String, List<IlmChange>> changes = new IlmResumptionRule(facts).changes();
-        Map<String, ManagedBy> lost = new TreeMap<>();
-        changes.forEach((index, ofIndex) -> ofIndex.forEach(change -> {
-            if (change instanceof IlmChange.RemoveState removal) {
-                lost.put(index, removal.lost());
-            }
-        }));
+        Map<String, ManagedBy> lost = IlmResumption.lostBy(changes);
         if (!lost.isEmpty()) {
             at.save(record.withPolicies(lost));
         }
@@ -113,12 +119,15 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
     }
 
     /** Names what only a user can correct: the results of an action that begins again, and aliases that do not roll over. */
-    private void reportWhatIsLeft(IlmFacts facts, Set<String> managed, Set<String> withState) {
+    private void reportWhatIsLeft(IlmFacts facts, Map<String, ManagedBy> managed, Set<String> withState) {
         Rollovers rollovers = new Rollovers(facts);
-        for (IndexDetails index : new RestoredIndices(at.cluster()).read(managed)) {
+        for (IndexDetails index : new RestoredIndices(at.cluster()).read(managed.keySet())) {
             String name = index.name();
+            if (at.spec().keepsPolicies() && ManagedBy.policyOf(index).isEmpty()) {
+                report.unmanaged(index, Optional.of(managed.get(name).policy()), SettingsChange.isBlocked(index));
+            }
             if (IlmNames.earlier(name, false).stream()
-                    .anyMatch(source -> managed.contains(source) && !withState.contains(source))) {
+                    .anyMatch(source -> managed.containsKey(source) && !withState.contains(source))) {
                 report.unfinishedResult(name);
             } else if (!withState.contains(name) && IlmResumptionRule.isDownsampledTwice(index)) {
                 report.downsampledTwice(name);

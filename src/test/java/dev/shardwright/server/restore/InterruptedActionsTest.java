@@ -118,7 +118,7 @@ class InterruptedActionsTest {
     @DisplayName(
             "a shrunk index beside its source is used by a Migration, replaced by a recovery, and named by a Restore")
     void shrinkWithItsResult(After after) {
-        String result = saveShrinkWithResult();
+        String result = saveShrinkWithResult("shrink");
         indices().forEach(index -> api.send("DELETE", "/" + index, null));
 
         String message = restore(after);
@@ -133,7 +133,7 @@ class InterruptedActionsTest {
     @Test
     @DisplayName("a Restore under another name spares the live shrunk index, which a new start of the action deletes")
     void renamedBesideTheLiveResult() {
-        String result = saveShrinkWithResult();
+        String result = saveShrinkWithResult("shrink");
         startIlm();
         site.until("the end of the shrink", () -> !indices().contains("day"));
         awaitEnd("day");
@@ -151,6 +151,21 @@ class InterruptedActionsTest {
         api.send("PUT", "/moved/_settings", "{\"index.lifecycle.name\": \"day\"}");
         api.send("POST", "/_ilm/move/moved", move("moved", "shrink", ""));
         site.until("ILM deletes the live index", () -> !indices().contains(result));
+    }
+
+    @Test
+    @DisplayName("ILM does not replace an index that is being restored by the live shrunk index")
+    void renamedAtAStepThatIlmEndsByItself() {
+        String result = saveShrinkWithResult("shrunk-shards-allocated");
+        startIlm();
+        site.until("the end of the shrink", () -> !indices().contains("day"));
+        awaitEnd("day");
+
+        restoreByResource("indices: [day]\nrename: {pattern: day, replacement: earlier}");
+
+        site.until("the end of the shrink", () -> !indices().contains("earlier"));
+        assertThat(indices()).hasSize(2).contains(result);
+        awaitEnd("earlier");
     }
 
     @ParameterizedTest
@@ -198,8 +213,8 @@ class InterruptedActionsTest {
         steps.forEach(step -> api.send("DELETE", "/" + step.name(), null));
     }
 
-    /** Saves the index day at the step that has made its result, leaves ILM stopped, and returns that result. */
-    private String saveShrinkWithResult() {
+    /** Saves the index day at this step after its result was made, leaves ILM stopped, and returns that result. */
+    private String saveShrinkWithResult(String step) {
         create("day", SHRINK);
         setting("cluster.routing.allocation.enable", "none");
         policy("day", "0s", SHRINK);
@@ -209,7 +224,7 @@ class InterruptedActionsTest {
         setting("cluster.routing.allocation.enable", "all");
         stopIlm();
         api.get("/_cluster/health?wait_for_status=green");
-        api.send("POST", "/_ilm/move/day", move("day", "shrink", "shrink"));
+        api.send("POST", "/_ilm/move/day", move("day", "shrink", step));
         save();
         return api.get("/day/_ilm/explain").findPath("shrink_index_name").asText();
     }

@@ -136,9 +136,7 @@ class RecoveredPoliciesTest {
         "forcemerge, ERROR update-settings",
         "unknown_action, wait-for-something",
         "downsample, rollup",
-        "downsample, wait-for-index-color",
-        "searchable_snapshot, wait-for-index-color-cloned-index",
-        "searchable_snapshot, segment-count"
+        "downsample, wait-for-index-color"
     })
     void anActionThatIlmWouldNotContinueBeginsAgain(String action, String step) {
         managed("day-1", action, step);
@@ -216,7 +214,7 @@ class RecoveredPoliciesTest {
     }
 
     @Test
-    void aShrunkCopyLeavesTheStreamAndIsLeftToIlm() {
+    void aShrunkCopyLeavesTheStreamAndIsDeleted() {
         managed(SOURCE, "shrink", "delete", SHRUNK);
         managed(SHRUNK, "shrink", "is-shrunken-index", SHRUNK);
         streamEndsWith(SHRUNK, WRITTEN);
@@ -224,7 +222,20 @@ class RecoveredPoliciesTest {
         recover();
 
         assertThat(members()).containsExactly(SOURCE, WRITTEN);
-        assertThat(stepOf(SHRUNK)).isEqualTo("is-shrunken-index");
+        assertThat(world.cluster.indices).doesNotContainKey(SHRUNK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"create-snapshot", "mount-snapshot", "segment-count", "wait-for-index-color-cloned-index"})
+    void anIndexThatWasNotMountedYetBeginsItsPolicyAgain(String step) {
+        managed("day-1", "searchable_snapshot", step);
+
+        recover();
+
+        assertThat(world.cluster.indices.get("day-1").policyState).isEmpty();
+        assertThat(world.cluster.indices.get("day-1").settings)
+                .containsEntry(PolicyState.POLICY, "logs")
+                .containsEntry(PolicyState.AGE_FROM, Long.toString(CREATED.toEpochMilli()));
     }
 
     @Test
@@ -325,6 +336,7 @@ class RecoveredPoliciesTest {
     @Test
     void anIndexWhoseActionCannotBeginAgainLosesItsPolicyAndIsNamed() {
         managed(SOURCE, "shrink", "delete", SHRUNK).settings.put(PolicyState.ROLLED_OVER, "true");
+        managed(SHRUNK, "shrink", "is-shrunken-index", SHRUNK);
         streamEndsWith(WRITTEN);
         world.cluster.failingRequests.add("_ilm/move/" + SOURCE);
 
@@ -339,7 +351,7 @@ class RecoveredPoliciesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void anIndexThatLosesItsPolicyKeepsItsAgeAlsoWithFaults(long seed) {
+    void aPolicyThatLacksTheActionBeginsAgainWithTheSameAgeAlsoWithFaults(long seed) {
         world = world(seed, "Counts");
         managed("day-1", "forcemerge", "forcemerge").settings.put(PolicyState.ROLLOVER_ALIAS, "day");
         world.countStored();
@@ -353,7 +365,7 @@ class RecoveredPoliciesTest {
         world.operator.finish(world::restoreUnchecked);
 
         assertThat(world.cluster.indices.get("day-1").settings)
-                .doesNotContainKey(PolicyState.POLICY)
+                .containsEntry(PolicyState.POLICY, "logs")
                 .containsEntry(PolicyState.ROLLOVER_ALIAS, "day")
                 .containsEntry(PolicyState.AGE_FROM, Long.toString(CREATED.toEpochMilli()));
     }

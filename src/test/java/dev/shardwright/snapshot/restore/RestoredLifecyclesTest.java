@@ -363,6 +363,90 @@ class RestoredLifecyclesTest {
         assertThat(world.cluster.indices.get("day").policyState).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "shrink, shrunk-shards-allocated",
+        "shrink, check-shrink-allocation",
+        "downsample, wait-for-index-color",
+        "complete, complete"
+    })
+    void aKeptPolicyIsSetOnlyAtTheEnd(String action, String step) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", action, step);
+        world.countStored();
+        world.operator.before("count", () -> assertThat(settings(world, "day")).doesNotContainKey(POLICY));
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, "day")).containsEntry(POLICY, LOGS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepGivesNoPolicyToAnIndexThatHasOnlyAState(boolean hasSnapshotResource) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP, "verification: None");
+        managed(world, "day", "complete", "complete");
+        managed(world, "spared", "complete", "complete").settings.remove(POLICY);
+        world.countStored();
+        world.counts = world.counts.filter(counts -> hasSnapshotResource);
+
+        world.endsWith("NotVerified");
+
+        assertThat(settings(world, "day")).containsEntry(POLICY, LOGS);
+        assertThat(settings(world, "spared")).doesNotContainKey(POLICY);
+    }
+
+    @Test
+    void keepSetsNoPolicyThatTheSpecLeavesOut() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP, "ignoreIndexSettings: ['index.lifecycle.*']");
+        managed(world, "day", "complete", "complete");
+        world.countStored();
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, "day")).doesNotContainKey(POLICY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shrink-ob6j-day, true, true",
+        "downsample-1h-day, true, true",
+        "downsample-1h-day, false, true",
+        "shrink-ob6j-day, false, false",
+        "shrink-ob6j-night, true, false"
+    })
+    void unknownPoliciesAreNotKeptBesideWhatIlmWouldTrust(String other, boolean isLive, boolean isRefused) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP, "verification: None");
+        managed(world, "day", "complete", "complete");
+        if (isLive) {
+            world.cluster.add(new FakeIndex(other, "live", 1, Map.of()));
+        } else {
+            world.store(other, 1);
+        }
+        world.counts = Optional.empty();
+
+        world.stopAfter(600);
+        world.restore();
+
+        assertThat(world.cluster.indices.containsKey("day")).isEqualTo(!isRefused);
+        assertThat(world.succeeded().getMessage().contains("spec.lifecyclePolicies to Remove"))
+                .isEqualTo(isRefused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Keep, delete", "Keep, rollup", "Keep, check-not-write-index", "Remove, delete"})
+    void anIndexBesideItsDownsampledCopyGetsNoPolicy(String policies, String step) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "lifecyclePolicies: " + policies);
+        managed(world, "day", "downsample", step);
+        managed(world, "downsample-1h-day", "complete", "complete").settings.put("index.downsample.source.name", "day");
+        world.countStored();
+
+        assertThat(world.endsWith("Verified"))
+                .contains("downsampled copy that can lack documents: day.")
+                .doesNotContain("begins again", "/day");
+        assertThat(settings(world, "day")).doesNotContainKey(POLICY);
+    }
+
     @Test
     void whatAnInterruptedActionLeavesIsNamed() {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);

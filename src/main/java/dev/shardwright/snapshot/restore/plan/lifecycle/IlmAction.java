@@ -27,7 +27,7 @@ public enum IlmAction {
     private static final Set<String> FIRST_WAITS =
             Set.of("check-not-write-index", "wait-for-shard-history-leases", "check-ts-end-time-passed");
 
-    /** The other steps of a shrink or a downsampling that come before its write block. */
+    /** The other steps that come before the write block of an action. */
     private static final Set<String> BEFORE_BLOCK = Set.of("branch-check-prerequisites", "branch-on-timeseries-check");
 
     /** The steps of a shrink that need the node that an earlier step has chosen. */
@@ -52,7 +52,7 @@ public enum IlmAction {
         return namesResult() || this == SEARCHABLE_SNAPSHOT;
     }
 
-    /** Whether the state has the name of its result. These two actions also block writes first. */
+    /** Whether the state has the name of its result. These two actions block writes first in each version. */
     boolean namesResult() {
         return this == SHRINK || this == DOWNSAMPLE;
     }
@@ -62,10 +62,10 @@ public enum IlmAction {
         return FIRST_WAITS.contains(state.unfinishedStep()) || of(state).waits.contains(state.unfinishedStep());
     }
 
-    /** Whether ILM has blocked writes for the present action, and fails without end if the block is removed. */
+    /** Whether a write block must stay for the present action. Without it, ILM fails, or its result lacks documents. */
     public static boolean needsBlock(PolicyState state) {
         String step = state.unfinishedStep();
-        return of(state).namesResult() && !FIRST_WAITS.contains(step) && !BEFORE_BLOCK.contains(step);
+        return of(state).replacesIndex() && !FIRST_WAITS.contains(step) && !BEFORE_BLOCK.contains(step);
     }
 
     static boolean needsNode(PolicyState state) {

@@ -16,7 +16,7 @@ public sealed interface IlmChange {
     /** Puts the index back into its data stream, in the place of its result if that is a member. */
     record Rejoin(String stream, Optional<String> result) implements IlmChange {}
 
-    /** Deletes a downsampled index. It can be reported as finished, although it was not when its documents were saved. */
+    /** Deletes a result that ILM makes again. A downsampled one can be reported as finished, although it lacks documents. */
     record DeleteResult(String result) implements IlmChange {}
 
     /** Lets ILM run this step of the present action, or the first one if it is empty. */

@@ -40,7 +40,8 @@ public record IlmFacts(
         record Restore(Instant time, Map<String, ManagedBy> policies, boolean keepsPolicies) implements After {}
 
         /**
-         * The indices are copied to another cluster while ILM runs there, and have their policies.
+         * The indices are copied to another cluster while ILM runs there. The rule is asked before they get their policies, and
+         * afterwards.
          *
          * @param existing all indices of the target, also those that cannot be read
          */

@@ -12,11 +12,15 @@ import dev.shardwright.snapshot.verification.MemberNames;
 import dev.shardwright.snapshot.verification.Mount;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Decides what ILM needs to go on with restored indices. A snapshot has the indices and documents of its start, but the
@@ -26,6 +30,11 @@ import java.util.TreeMap;
  * ILM runs that step only when an index enters it, and it could not succeed. So the shrink begins again.
  */
 public final class IlmResumptionRule {
+    /** What a user is told about the indices that {@link #withUnfinishedCopy} returns. */
+    public static final String UNFINISHED_COPY = "These indices get no policy, because ILM would replace each by a"
+            + " downsampled copy that can lack documents: %s. Delete each copy, add the index to its data stream if it has"
+            + " left it, and then set its index.lifecycle.name";
+
     private static final String NODE_OF_SHRINK = "index.routing.allocation.require._id";
     private static final String DOWNSAMPLED_FROM = "index.downsample.source.name";
 
@@ -33,9 +42,11 @@ public final class IlmResumptionRule {
     private final Rollovers rollovers;
     private final Map<String, IndexDetails> indices = new TreeMap<>();
     private final Map<String, String> resultOf = new HashMap<>();
+    private final Set<String> withheld;
 
     public IlmResumptionRule(IlmFacts facts) {
         this.facts = facts;
+        this.withheld = withUnfinishedCopy(facts.indices());
         this.rollovers = new Rollovers(facts);
         facts.indices().forEach(index -> indices.put(index.name(), index));
         facts.indices().forEach(this::findResult);
@@ -59,6 +70,29 @@ public final class IlmResumptionRule {
         return all;
     }
 
+    /** What replaces a refused move, if the index has no result. Its present policy can lack the action. */
+    public List<IlmChange> insteadOfMove(String index) {
+        return resultOf.containsKey(index) || !canLoseState(indices.get(index))
+                ? List.of()
+                : forgetState(indices.get(index));
+    }
+
+    /**
+     * The indices without a policy that were restored together with the copy that ILM downsamples them to. The copy has
+     * the same name in each attempt, so ILM would take it for finished, and delete the index.
+     */
+    public static Set<String> withUnfinishedCopy(Collection<IndexDetails> restored) {
+        Set<String> sources = restored.stream()
+                .filter(index -> !IlmNames.earlier(index.name(), false).isEmpty())
+                .map(index -> index.settings().getOrDefault(DOWNSAMPLED_FROM, ""))
+                .collect(Collectors.toSet());
+        return restored.stream()
+                .filter(index -> ManagedBy.policyOf(index).isEmpty())
+                .map(IndexDetails::name)
+                .filter(sources::contains)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** Whether ILM would stay in this step, fail in it without end, or trust what the snapshot may lack. */
     private boolean isInterrupted(IndexDetails index, PolicyState state) {
         if (IlmAction.waits(state)) {
@@ -67,7 +101,9 @@ public final class IlmResumptionRule {
                     && !state.result().orElse(index.name()).equals(index.name());
         }
         // ILM goes on as soon as the index has its policy, so a later time does not show that the action can end.
-        boolean lacksPreparation = (IlmAction.needsBlock(state) && !isSet(index, OriginalIndex.WRITE_BLOCK))
+        boolean lacksPreparation = (IlmAction.of(state).namesResult()
+                        && IlmAction.needsBlock(state)
+                        && !isSet(index, OriginalIndex.WRITE_BLOCK))
                 || (IlmAction.needsNode(state) && !index.settings().containsKey(NODE_OF_SHRINK));
         return state.hasFailed()
                 || (lacksPreparation && !resultOf.containsKey(index.name()))
@@ -89,20 +125,14 @@ public final class IlmResumptionRule {
         Optional<PolicyState> state = state(index.name());
         if (state.filter(known -> !known.policy().orElse(policy).equals(policy) || isInterrupted(index, known))
                         .isPresent()
-                // The removal would end a skip, and a blocked index would refuse the settings that it loses.
-                && !isSet(index, "index.lifecycle.skip")
-                && !SettingsChange.isBlocked(index)) {
-            // No replica would be assigned while all shards must be on one node.
-            if (IlmAction.of(state.get()) == IlmAction.SHRINK && present.containsKey(NODE_OF_SHRINK)) {
-                changes.add(new IlmChange.PutSettings(Map.of(NODE_OF_SHRINK, Optional.empty())));
-            }
+                && canLoseState(index)) {
             managed = managed.withLostSettings(index, state.get());
-            changes.add(new IlmChange.RemoveState(managed));
+            changes.addAll(removeState(index, managed));
             PolicyState.REMOVED_WITH_STATE.forEach(present::remove);
             state = Optional.empty();
         }
         Map<String, Optional<String>> wanted = new TreeMap<>(managed.asChanges());
-        if (restore.keepsPolicies()) {
+        if (restore.keepsPolicies() && !withheld.contains(index.name())) {
             wanted.put(PolicyState.POLICY, Optional.of(policy));
         }
         if (state.map(PolicyState::isAtRollover).orElse(true)) {
@@ -113,6 +143,49 @@ public final class IlmResumptionRule {
             changes.add(new IlmChange.PutSettings(wanted));
         }
         return changes;
+    }
+
+    /** The removal would end a skip, and a blocked index would refuse the settings that it loses. */
+    private static boolean canLoseState(IndexDetails index) {
+        return !isSet(index, "index.lifecycle.skip") && !SettingsChange.isBlocked(index);
+    }
+
+    private List<IlmChange> removeState(IndexDetails index, ManagedBy lost) {
+        // No replica would be assigned while all shards must be on one node.
+        return IlmAction.of(facts.states().get(index.name())) == IlmAction.SHRINK
+                        && index.settings().containsKey(NODE_OF_SHRINK)
+                ? List.of(
+                        new IlmChange.PutSettings(Map.of(NODE_OF_SHRINK, Optional.empty())),
+                        new IlmChange.RemoveState(lost))
+                : List.of(new IlmChange.RemoveState(lost));
+    }
+
+    /** Removes the state, and gives the index its age and its settings again, also its policy if it has one. */
+    private List<IlmChange> forgetState(IndexDetails index) {
+        Optional<String> policy = ManagedBy.policyOf(index);
+        ManagedBy lost = new ManagedBy(
+                        policy.orElse(""),
+                        policy.map(name -> Map.of(PolicyState.POLICY, name)).orElse(Map.of()))
+                .withLostSettings(index, facts.states().get(index.name()));
+        List<IlmChange> changes = new ArrayList<>();
+        // A Migration has no record of the age. As a setting, it survives the removal.
+        Optional.ofNullable(lost.asChanges().get(PolicyState.AGE_FROM))
+                .filter(age -> facts.after() instanceof After.Migration)
+                .ifPresent(age -> changes.add(new IlmChange.PutSettings(Map.of(PolicyState.AGE_FROM, age))));
+        changes.addAll(removeState(index, lost));
+        if (!lost.settings().isEmpty()) {
+            changes.add(new IlmChange.PutSettings(lost.asChanges()));
+        }
+        return changes;
+    }
+
+    /** Whether the state names a snapshot that may not exist. A new start of the action would mount it all the same. */
+    private boolean namesUnknownSnapshot(IndexDetails index, PolicyState state) {
+        return IlmAction.of(state) == IlmAction.SEARCHABLE_SNAPSHOT
+                && isInterrupted(index, state)
+                && Mount.of(index).isEmpty()
+                && !resultOf.containsKey(index.name())
+                && canLoseState(index);
     }
 
     /** After a recovery, the index is trusted and its result is not. ILM is stopped, so it deletes neither meanwhile. */
@@ -132,10 +205,14 @@ public final class IlmResumptionRule {
         if (state.hasFailed() && result.isPresent() && stream.isEmpty()) {
             return changes; // ILM tries again, as in the lost cluster. A user may have begun to use the result.
         }
-        // ILM deletes the other results itself, or finds them complete.
-        result.filter(made -> name.equals(indices.get(made).settings().get(DOWNSAMPLED_FROM)))
+        // A mount is complete. The state of a renamed index can name the result of another one.
+        result.filter(made -> name.equals(indices.get(made).settings().get(DOWNSAMPLED_FROM))
+                        || (Mount.of(indices.get(made)).isEmpty()
+                                && IlmNames.earlier(made, false).indexOf(name) == 0))
                 .ifPresent(made -> changes.add(new IlmChange.DeleteResult(made)));
-        if (isInterrupted(index, state)) {
+        if (namesUnknownSnapshot(index, state)) {
+            changes.addAll(forgetState(index));
+        } else if (isInterrupted(index, state)) {
             changes.add(new IlmChange.Move(state, Optional.empty()));
         }
         return changes;
@@ -143,7 +220,8 @@ public final class IlmResumptionRule {
 
     /**
      * After a Migration, an action whose result is there goes on with its step. ILM runs and clients use the target, so
-     * the result may have the only documents by now, and a new beginning would delete it.
+     * the result may have the only documents by now, and a new beginning would delete it. A state that ILM must not
+     * act on is removed before the index gets its policy.
      */
     private List<IlmChange> finishAction(IndexDetails index, After.Migration migration) {
         PolicyState state = facts.states().get(index.name());
@@ -152,12 +230,20 @@ public final class IlmResumptionRule {
         boolean hasResult = action.namesResult()
                 ? state.result().filter(migration.existing()::contains).isPresent()
                 : action.replacesIndex() && resultOf.containsKey(index.name());
+        boolean hasPolicy = ManagedBy.policyOf(index).isPresent();
+        boolean isResultNoCopy = action.namesResult()
+                && hasResult
+                && state.result().flatMap(this::state).isEmpty();
+        if (namesUnknownSnapshot(index, state) || withheld.contains(index.name()) || (!hasPolicy && isResultNoCopy)) {
+            changes.addAll(forgetState(index));
+            return changes;
+        }
         // No index gets the ID of a node from the source, so ILM on the target has chosen this one.
         boolean isShrunkByTarget = action == IlmAction.SHRINK
                 && index.settings().containsKey(NODE_OF_SHRINK)
                 && isSet(index, OriginalIndex.WRITE_BLOCK);
         // ILM repeats a failed step by itself.
-        if (isInterrupted(index, state) && !isShrunkByTarget && !(hasResult && state.hasFailed())) {
+        if (hasPolicy && isInterrupted(index, state) && !isShrunkByTarget && !(hasResult && state.hasFailed())) {
             changes.add(new IlmChange.Move(state, hasResult ? Optional.of(state.step()) : Optional.empty()));
         }
         return changes;

@@ -163,6 +163,10 @@ public final class LifecycleReport {
                 index);
     }
 
+    public void unfinishedCopy(String index) {
+        say(IlmResumptionRule.UNFINISHED_COPY, index);
+    }
+
     public void downsampledTwice(String index) {
         say(
                 "ILM begins again with %s, and fails at the first downsampling: delete them yourself when they are due",
