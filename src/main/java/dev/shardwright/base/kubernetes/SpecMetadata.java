@@ -40,7 +40,7 @@ public final class SpecMetadata {
     public record Change(Map<String, String> labels, Map<String, String> annotations) {}
 
     /** The labels of users among these, without those that only the operator may set, or by which tools track objects. */
-    static Map<String, String> users(Map<String, String> all) {
+    public static Map<String, String> users(Map<String, String> all) {
         return all == null
                 ? Map.of()
                 : all.entrySet().stream()

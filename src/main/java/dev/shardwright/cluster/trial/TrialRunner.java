@@ -1,5 +1,6 @@
 package dev.shardwright.cluster.trial;
 
+import dev.shardwright.base.kubernetes.pods.SelectorMatch;
 import static dev.shardwright.base.kubernetes.pods.UserContainers.each;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -364,11 +365,7 @@ public final class TrialRunner {
     /** The anti-affinity of a running node also keeps other pods off its host. */
     private List<LabelSelector> selectors() {
         return Stream.of(
-                        api.list(Service.class, namespace()).stream()
-                                .map(service -> new LabelSelector(
-                                        List.of(), service.getSpec().getSelector())),
-                        api.list(PodDisruptionBudget.class, namespace()).stream()
-                                .map(budget -> budget.getSpec().getSelector()),
+                        SelectorMatch.selectors(api.list(Service.class, namespace()), api.list(PodDisruptionBudget.class, namespace())),
                         Stream.concat(
                                         seen.statefulSets().stream()
                                                 .map(set -> set.getSpec().getTemplate()),

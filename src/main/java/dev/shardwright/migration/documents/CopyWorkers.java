@@ -1,5 +1,12 @@
 package dev.shardwright.migration.documents;
 
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.HashMap;
+import dev.shardwright.api.ElasticCluster;
+import dev.shardwright.base.kubernetes.SpecMetadata;
+import dev.shardwright.base.kubernetes.pods.SelectorMatch;
 import dev.shardwright.api.HasConditions;
 import dev.shardwright.api.content.ClusterContent;
 import dev.shardwright.api.snapshot.Migration;
@@ -177,7 +184,35 @@ public record CopyWorkers(Migration migration, WorkflowKubernetes kubernetes, Op
         if (problem.isPresent()) {
             throw new WaitingException(MigrationReason.InvalidSpec, problem.get());
         }
-        return job().of(image(), System.getenv());
+        Job job = job().of(image(), System.getenv());
+        ObjectMeta pods = job.getSpec().getTemplate().getMetadata();
+        pods.setLabels(withLabelsOfTarget(pods.getLabels()));
+        return job;
+    }
+
+    /**
+     * Adds the labels of the target's spec.metadata, which a policy can require of all pods. Those by which a Service or a
+     * PodDisruptionBudget would select the pods are left out, because the pods serve no requests.
+     */
+    private Map<String, String> withLabelsOfTarget(Map<String, String> own) {
+        Map<String, String> labels = new HashMap<>(kubernetes
+                .elasticCluster(migration, migration.getSpec().target())
+                .map(ElasticCluster::getSpec)
+                .map(spec -> SpecMetadata.users(spec.metadata().labels()))
+                .orElse(Map.of()));
+        if (labels.isEmpty()) {
+            return own;
+        }
+        labels.putAll(own);
+        List<String> selecting = SelectorMatch.selectors(
+                        kubernetes.allLive(Service.class, namespace(), Map.of()),
+                        kubernetes.allLive(PodDisruptionBudget.class, namespace(), Map.of()))
+                .filter(selector -> SelectorMatch.match(selector, labels))
+                .flatMap(selector -> SelectorMatch.keys(selector).stream())
+                .toList();
+        selecting.forEach(labels::remove);
+        labels.putAll(own);
+        return labels;
     }
 
     private static boolean hasEnded(Job job) {

@@ -1,5 +1,10 @@
 package dev.shardwright.base.kubernetes.pods;
 
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.Service;
+import java.util.Objects;
+import java.util.stream.Stream;
 import dev.shardwright.api.Copies;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -20,6 +25,22 @@ public final class SelectorMatch {
                         .containsAll(Copies.of(selector.getMatchLabels()).entrySet())
                 && UserContainers.each(selector.getMatchExpressions())
                         .allMatch(rule -> holds(rule.getOperator(), rule.getValues(), labels.get(rule.getKey())));
+    }
+
+    /** The labels that a selector asks about. */
+    public static List<String> keys(LabelSelector selector) {
+        return Stream.concat(
+                        Copies.of(selector.getMatchLabels()).keySet().stream(),
+                        UserContainers.each(selector.getMatchExpressions()).map(LabelSelectorRequirement::getKey))
+                .toList();
+    }
+
+    /** The selectors of those that have one. */
+    public static Stream<LabelSelector> selectors(List<Service> services, List<PodDisruptionBudget> budgets) {
+        return Stream.concat(
+                        services.stream().map(service -> new LabelSelector(List.of(), service.getSpec().getSelector())),
+                        budgets.stream().map(budget -> budget.getSpec().getSelector()))
+                .filter(Objects::nonNull);
     }
 
     /** One of the terms must match. An empty term matches no host. */

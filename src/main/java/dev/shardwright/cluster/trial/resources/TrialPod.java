@@ -2,7 +2,6 @@ package dev.shardwright.cluster.trial.resources;
 
 import static dev.shardwright.base.kubernetes.pods.UserContainers.each;
 
-import dev.shardwright.api.Copies;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePool;
@@ -212,8 +211,7 @@ public final class TrialPod {
         labels.keySet().removeIf(key -> key.startsWith(Names.GROUP + "/"));
         for (LabelSelector selector : circumstances.selectors()) {
             if (SelectorMatch.match(selector, labels)) {
-                labels.keySet().removeAll(Copies.of(selector.getMatchLabels()).keySet());
-                each(selector.getMatchExpressions()).forEach(rule -> labels.remove(rule.getKey()));
+                SelectorMatch.keys(selector).forEach(labels::remove);
             }
         }
         labels.put(Labels.MANAGED_BY, Names.OPERATOR);

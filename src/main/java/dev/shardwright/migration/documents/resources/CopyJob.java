@@ -68,7 +68,8 @@ public record CopyJob(Migration migration) {
     }
 
     /**
-     * The Job, with the user's podTemplate merged into its pods. Both have the labels of the Migration.
+     * The Job, with the user's podTemplate merged into its pods. Only the Job has the labels of the Migration: they
+     * are often those of an application, whose Service would select the pods.
      *
      * @param image that of the operator
      * @param environment that of the operator. The pods get its proxies, unless they have a login
@@ -82,8 +83,6 @@ public record CopyJob(Migration migration) {
                 .endMetadata()
                 .withSpec(pod(image, environment))
                 .build();
-        PodTemplateSpec pods = new WorkloadTemplate(podTemplate()).mergeInto(own);
-        metadata.getLabels().forEach(pods.getMetadata().getLabels()::putIfAbsent);
         return new JobBuilder()
                 .withMetadata(metadata.build())
                 .withNewSpec()
@@ -92,7 +91,7 @@ public record CopyJob(Migration migration) {
                 .withParallelism(pods())
                 // A copy can take days. The operator decides when it has failed.
                 .withBackoffLimit(Integer.MAX_VALUE)
-                .withTemplate(pods)
+                .withTemplate(new WorkloadTemplate(podTemplate()).mergeInto(own))
                 .endSpec()
                 .build();
     }

@@ -3,7 +3,6 @@ package dev.shardwright.migration.documents.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.snapshot.Migration;
-import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.migration.MigrationSpecCheck;
@@ -53,19 +52,6 @@ class CopyJobTest {
         assertThat(pod.getVolumes().stream().map(Volume::getSecret).filter(Objects::nonNull))
                 .extracting(SecretVolumeSource::getSecretName)
                 .containsExactly(secrets.split(" "));
-    }
-
-    @Test
-    void podsHaveTheLabelsOfTheMigrationAndARunningJobStays() {
-        Migration migration = migration("{clusterRef: {name: old}}");
-        Job running = new CopyJob(migration).of("op:1", Map.of());
-        migration.getMetadata().setLabels(Map.of("team", "search", Labels.NAME, "shop"));
-        CopyJob job = new CopyJob(migration);
-
-        assertThat(CopyJob.podOf(job.of("op:1", Map.of())).getMetadata().getLabels())
-                .containsEntry("team", "search")
-                .containsAllEntriesOf(job.selector());
-        assertThat(job.hasTemplateOf(running)).isTrue();
     }
 
     /** A Secret with an authority often has a key and a password too, which the operator sends nowhere. */
