@@ -1,5 +1,7 @@
 package dev.shardwright.cluster;
 
+import io.fabric8.kubernetes.api.model.ContainerResizePolicy;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -78,6 +80,32 @@ class SharedPodTemplateTest {
                         .getNodeSelectorTerms())
                 .extracting(term -> term.getMatchExpressions().getFirst().getKey())
                 .containsExactly("ssd");
+    }
+
+    /** Kubernetes refuses two entries for the same thing. */
+    @Test
+    void spreadConstraintAndResizePolicyOfAPoolReplaceOnlyThoseOfTheirKind() {
+        String template = "{spec: {topologySpreadConstraints: [%s], containers: [{name: elasticsearch,"
+                + " resizePolicy: [{resourceName: cpu, restartPolicy: %s}]}]}}";
+        String rule = "{topologyKey: %s, whenUnsatisfiable: %s, maxSkew: %d}";
+        String shared = String.join(
+                ",",
+                rule.formatted("host", "DoNotSchedule", 1),
+                rule.formatted("host", "ScheduleAnyway", 2),
+                rule.formatted("rack", "DoNotSchedule", 3));
+
+        PodSpec pod = pod(
+                effective(
+                        template.formatted(shared, "NotRequired"),
+                        "podTemplate: "
+                                + template.formatted(rule.formatted("host", "DoNotSchedule", 4), "RestartContainer")),
+                "data");
+
+        assertThat(pod.getTopologySpreadConstraints())
+                .extracting(TopologySpreadConstraint::getMaxSkew)
+                .containsExactly(4, 2, 3);
+        assertThat(pod.getContainers().getFirst().getResizePolicy())
+                .containsExactly(new ContainerResizePolicy("cpu", "RestartContainer"));
     }
 
     @Test

@@ -35,8 +35,13 @@ public final class TemplateOverlay {
     /** The first of these fields that an entry has identifies it, because a volume can be mounted at several paths. */
     private static final List<String> KEYS = List.of("mountPath", "devicePath", "containerPort", "name");
 
+    /** In these lists, Kubernetes refuses two entries that agree in the given fields. */
+    private static final Map<String, List<String>> UNIQUE_BY = Map.of(
+            "topologySpreadConstraints", List.of("topologyKey", "whenUnsatisfiable"),
+            "resizePolicy", List.of("resourceName"));
+
     /** Lists whose entries are replaced and not merged. */
-    private static final Set<String> REPLACED = Set.of("env", "volumes");
+    private static final Set<String> REPLACED = Set.of("env", "volumes", "topologySpreadConstraints");
 
     /** Lists that are replaced as a whole. A second term for nodes would allow more hosts, and not fewer. */
     private static final Set<String> NOT_APPENDED = Set.of("command", "args", "nodeSelectorTerms");
@@ -150,7 +155,7 @@ public final class TemplateOverlay {
     private static JsonNode mergeLists(String name, ArrayNode base, ArrayNode overlay) {
         ArrayNode result = base.deepCopy();
         for (JsonNode entry : overlay) {
-            int same = indexOf(result, entry);
+            int same = indexOf(name, result, entry);
             if (same >= 0) {
                 result.set(same, REPLACED.contains(name) ? entry : merge("", result.get(same), entry));
             } else if (!(entry.isObject() && contains(result, entry))) {
@@ -169,10 +174,11 @@ public final class TemplateOverlay {
         return KEYS.stream().filter(entry::has).findFirst();
     }
 
-    private static int indexOf(ArrayNode list, JsonNode entry) {
-        Optional<String> key = keyOf(entry);
-        for (int i = 0; key.isPresent() && i < list.size(); i++) {
-            if (entry.get(key.get()).equals(list.get(i).get(key.get()))) {
+    private static int indexOf(String name, ArrayNode list, JsonNode entry) {
+        List<String> keys = UNIQUE_BY.getOrDefault(name, keyOf(entry).stream().toList());
+        for (int i = 0; !keys.isEmpty() && i < list.size(); i++) {
+            JsonNode other = list.get(i);
+            if (keys.stream().allMatch(key -> entry.has(key) && entry.get(key).equals(other.get(key)))) {
                 return i;
             }
         }
