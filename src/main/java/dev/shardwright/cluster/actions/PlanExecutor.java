@@ -241,6 +241,12 @@ public final class PlanExecutor {
         }
         if (failures.isEmpty()) {
             plan.pools().stream()
+                    .flatMap(target -> target.pool().flatMap(pools::whyUndecided).stream())
+                    .findFirst()
+                    .ifPresent(failures::add);
+        }
+        if (failures.isEmpty()) {
+            plan.pools().stream()
                     .flatMap(target -> pools.revision(target).stream())
                     .forEach(revision -> apply(failures, cluster, revision));
         }

@@ -1,5 +1,11 @@
 package dev.shardwright.cluster.actions;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import dev.shardwright.cluster.trial.Admission;
+import dev.shardwright.base.kubernetes.errors.ApiErrors;
+import dev.shardwright.base.kubernetes.errors.ApplyFailure;
+import java.util.HashSet;
+import java.util.Set;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePool;
@@ -37,6 +43,7 @@ final class PoolObjects {
     private final Function<Pod, Optional<String>> refusal;
     private final OwnerSpec origin;
     private final Map<String, Revision> revisions = new HashMap<>();
+    private final Set<Pod> accepted = new HashSet<>();
 
     /**
      * Prepares the objects of the pools of one cluster.
@@ -166,9 +173,39 @@ final class PoolObjects {
             Revision revision = Revision.of(
                     cluster, pool, seen.secureSettings(), registry, hash -> seen.frozenTemplate(cluster, name, hash)
                             .map(SuspendedPod::removeFrom));
-            return PodPrivilegeRule.fit(
-                    cluster, pool, seen, revision, tried -> refusal.apply(NodePod.unowned(cluster, pool, tried)));
+            return PodPrivilegeRule.fit(cluster, pool, seen, revision, tried -> refusalOf(pool, tried));
         });
+    }
+
+    /**
+     * Why the first revision of a new cluster must not be stored yet. While Kubernetes refuses its pods anyway, a dry run
+     * does not show whether they may have the privileged container, and a stored revision is never decided again.
+     */
+    Optional<ApplyFailure> whyUndecided(NodePool pool) {
+        if (!seen.statefulSets().isEmpty()) {
+            return Optional.empty();
+        }
+        String node = Names.node(origin.name(), pool.name(), 0);
+        try {
+            return Optional.of(revision(pool))
+                    .filter(revision -> PodPrivilegeRule.isUndecided(cluster, pool, seen, revision))
+                    .flatMap(revision -> refusalOf(pool, revision))
+                    .filter(Admission::isForAllClients)
+                    .map(why -> new ApplyFailure(
+                            ApplyFailure.Kind.Rejected, "Pod " + node, node + ": " + Admission.explained(why)));
+        } catch (KubernetesClientException e) {
+            return Optional.of(ApiErrors.failure("Pod " + node, e));
+        }
+    }
+
+    /** A pod that was accepted is not sent again. */
+    private Optional<String> refusalOf(NodePool pool, Revision revision) {
+        Pod pod = NodePod.unowned(cluster, pool, revision);
+        Optional<String> why = accepted.contains(pod) ? Optional.empty() : refusal.apply(pod);
+        if (why.isEmpty()) {
+            accepted.add(pod);
+        }
+        return why;
     }
 
     private String revisionName(PoolTarget target) {

@@ -119,9 +119,11 @@ final class NodeFindings {
         }
         return Finding.advice(Stream.of(Message.of(
                 "vm.max_map_count was below " + MaxMapCount.NEEDED + " on " + ShortList.of(hosts)
-                        + ", so the nodes there run without memory mapping, which makes reads slower",
-                "Set it to " + MaxMapCount.RECOMMENDED + " on these hosts. To accept slower reads on all nodes, set"
-                        + " spec.kernel.maxMapCount.mode to DisableMmap",
+                        + ", so the nodes there run without memory mapping: reads are slower, and they cannot hold"
+                        + " indices with index.store.type mmapfs or hybridfs",
+                "Set it to " + MaxMapCount.RECOMMENDED + " on these hosts. Or set spec.kernel.maxMapCount.mode: to"
+                        + " InitContainer if the namespace now allows privileged pods, or to DisableMmap to accept this"
+                        + " on all nodes",
                 report.remedies().plugin("When the hosts have the value, restart the nodes one by one", "restart"))));
     }
 

@@ -135,7 +135,8 @@ public final class Admission {
         return large;
     }
 
-    private static String explained(String refusal) {
+    /** A refusal of a pod, with what to do about it. */
+    public static String explained(String refusal) {
         return Advice.after("Kubernetes would refuse the pods: " + cause(refusal));
     }
 }

@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.actions;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.shardwright.cluster.World;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -49,6 +51,8 @@ class PlanExecutorTest {
     private final List<NetworkPolicy> policies = new ArrayList<>();
     private final Scene scene = Scene.running("master 3 master", "data 2 data");
     private final Map<String, Secret> secrets = new HashMap<>();
+    private final List<String> appliedKinds = new ArrayList<>();
+    private Optional<KubernetesClientException> answerForPods = Optional.empty();
     private StatefulSet live = Scene.running("master 3 master", "data 5 data")
             .statefulSets(set -> set.getMetadata().setResourceVersion("newer"))
             .observe()
@@ -96,6 +100,29 @@ class PlanExecutorTest {
         scene.statefulSets(set -> set.setSpec(Observation.poolOf(set).equals("data") ? live.getSpec() : set.getSpec()));
         suspend("es-master-0");
         assertThat(live.getSpec().getTemplate()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            serviceaccount "search" not found           | true
+            no PriorityClass with name high was found   | true
+            maximum memory usage per Container is 600Mi | true
+            exceeded quota: team, requested: pods=1, used: pods=3, limited: pods=3 | false
+            denied request: a pod needs an owner        | false
+            """)
+    void newClusterStoresNoRevisionWhileKubernetesRefusesAllPods(String refusal, boolean waits) {
+        answerForPods = Optional.of(new KubernetesClientException(refusal, 403, null));
+        ElasticCluster cluster = Fixtures.clusterOfPool("config: {}");
+        Observation seen = new World(cluster).observe();
+
+        List<ApplyFailure> failures =
+                executor().act(cluster, seen, Planner.plan(cluster, seen, Fixtures.NOW), Fixtures.noCredentials());
+
+        assertThat(appliedKinds.contains("ControllerRevision")).isEqualTo(!waits);
+        assertThat(failures.stream()
+                        .anyMatch(failure ->
+                                failure.reason().isPresent() && failure.message().contains(refusal)))
+                .isEqualTo(waits);
     }
 
     /** The temporary cluster of an earlier release can have a disabled policy. */
@@ -189,11 +216,15 @@ class PlanExecutorTest {
     private final class Kubernetes extends NoKubernetes implements Children {
         @Override
         public <T extends HasMetadata> T dryRunCreation(T object) {
+            if (answerForPods.isPresent()) {
+                throw answerForPods.get();
+            }
             return object;
         }
 
         @Override
         public <T extends HasMetadata> T apply(T object) {
+            appliedKinds.add(object.getKind());
             if (object instanceof NetworkPolicy policy) {
                 policies.add(policy);
             } else if (object instanceof Secret secret) {

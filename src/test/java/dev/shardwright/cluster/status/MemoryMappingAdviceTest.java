@@ -18,7 +18,7 @@ class MemoryMappingAdviceTest {
 
         assertThat(stalled().getReason()).isEqualTo("ActionRecommended");
         assertThat(stalled().getMessage())
-                .contains("on plain,", "shardwright restart es")
+                .contains("on plain,", "hybridfs", "InitContainer", "shardwright restart es")
                 .doesNotContain("tuned");
     }
 

@@ -125,7 +125,13 @@ public final class Applier {
         if (cached.isPresent() && upToDate.isUpToDate(wanted, cached.get())) {
             return Optional.empty();
         }
-        T object = wanted.make().get();
+        T object;
+        try {
+            // Making an object can need a request too.
+            object = wanted.make().get();
+        } catch (KubernetesClientException e) {
+            return Optional.of(ApiErrors.failure(wanted.title(), e));
+        }
         String digest = Digest.of(object);
         if (cached.isPresent() && isUpToDate(wanted, object, digest, cached.get())) {
             return Optional.empty();

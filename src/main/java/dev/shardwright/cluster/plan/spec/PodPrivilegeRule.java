@@ -1,5 +1,7 @@
 package dev.shardwright.cluster.plan.spec;
 
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.function.Supplier;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
@@ -44,40 +46,52 @@ public final class PodPrivilegeRule {
             Observation seen,
             Revision revision,
             Function<Revision, Optional<String>> refusal) {
-        if (cluster.getSpec().kernel().maxMapCount().mode() != null
-                || seen.frozenTemplate(cluster, pool.name(), revision.hash()).isPresent()) {
-            return revision;
-        }
         // A quota is checked last, so all others have accepted the pod.
-        Optional<String> withPrivilege = refusal.apply(revision).filter(why -> !QuotaUsage.isRefusal(why));
-        if (withPrivilege.isEmpty()) {
+        Supplier<Optional<String>> ofPrivileged =
+                () -> refusal.apply(revision).filter(why -> !QuotaUsage.isRefusal(why));
+        if (!isUndecided(cluster, pool, seen, revision) || ofPrivileged.get().isEmpty()) {
             return revision;
         }
         Revision without = new Revision(revision.hash(), PodTemplate.withoutPrivilege(revision.template()));
+        Optional<String> ofOther = refusal.apply(without);
+        // It is asked again, because an object that both pods need can have been created since.
+        Optional<String> again = ofPrivileged.get();
+        if (again.isEmpty()) {
+            return revision;
+        }
         // The same refusal for both says nothing about the privilege. A cluster then keeps what it has.
-        boolean keeps = withPrivilege.equals(refusal.apply(without))
+        boolean runsWithout = !seen.statefulSets().isEmpty()
                 && seen.statefulSets().stream()
-                        .anyMatch(set ->
-                                PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
-        return keeps ? revision : without;
+                        .noneMatch(set -> PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
+        return runsWithout || !again.equals(ofOther) ? without : revision;
     }
 
-    /** The cluster with a new revision for each pool that runs without privilege, if the user now asks for the container. */
+    /** Whether storing this revision would decide about the container. */
+    public static boolean isUndecided(ElasticCluster cluster, NodePool pool, Observation seen, Revision revision) {
+        return cluster.getSpec().kernel().maxMapCount().mode() == null
+                && seen.frozenTemplate(cluster, pool.name(), revision.hash()).isEmpty();
+    }
+
+    /**
+     * The cluster with a new revision for each pool that runs without privilege, if the user now asks for the container.
+     * Once all pods have that revision, it also stays without the mode.
+     */
     public static ElasticCluster withRequestedContainer(ElasticCluster cluster, Observation seen) {
-        if (cluster.getSpec().kernel().maxMapCount().mode() != MaxMapCount.Mode.InitContainer) {
+        MaxMapCount count = cluster.getSpec().kernel().maxMapCount();
+        if (!count.raises()) {
             return cluster;
         }
-        Function<NodePool, String> digest =
-                pool -> PodInputs.of(cluster, pool, seen.secureSettings()).revision();
+        Function<NodePool, Optional<PodTemplateSpec>> stored = pool -> seen.frozenTemplate(
+                cluster, pool.name(), PodInputs.of(cluster, pool, seen.secureSettings()).revision());
         return cluster.withSpec(cluster.getSpec().withPools(pool -> {
+            // The revision without the container is deleted after the restart.
+            Optional<PodTemplateSpec> plain = stored.apply(pool);
+            if (plain.isPresent() && count.mode() == null) {
+                return pool;
+            }
             NodePool requested = pool.withPodTemplate(TemplateOverlay.compose(pool.podTemplate(), REQUESTED));
-            boolean lacksIt = seen.frozenTemplate(cluster, pool.name(), digest.apply(pool))
-                    .filter(template -> !PodTemplate.raisesMaxMapCount(template))
-                    .isPresent();
-            // The revision without it is deleted after the restart.
-            boolean gotIt = seen.frozenTemplate(cluster, pool.name(), digest.apply(requested))
-                    .isPresent();
-            return lacksIt || gotIt ? requested : pool;
+            boolean lacksIt = plain.filter(template -> !PodTemplate.raisesMaxMapCount(template)).isPresent();
+            return lacksIt || stored.apply(requested).isPresent() ? requested : pool;
         }));
     }
 }

@@ -1,5 +1,8 @@
 package dev.shardwright.cluster.plan.spec;
 
+import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -33,7 +36,7 @@ class PodPrivilegeRuleTest {
             true  | violates PodSecurity | QUOTA | false
             true  | violates PodSecurity | a label is missing   | false
             true  | a label is missing   | a label is missing   | true
-            false | a label is missing   | a label is missing   | false
+            false | a label is missing   | a label is missing   | true
             """)
     void dryRunDecidesForANewRevision(boolean runs, String ofPrivileged, String ofOther, boolean raises) {
         ElasticCluster cluster = Fixtures.clusterWith("update: {restartTrigger: now}");
@@ -43,6 +46,31 @@ class PodPrivilegeRuleTest {
 
         assertThat(PodTemplate.raisesMaxMapCount(fitted.template())).isEqualTo(raises);
         assertThat(fitted.hash()).isEqualTo(revision(cluster).hash());
+    }
+
+    @Test
+    void equalRefusalBringsNoContainerToAClusterWithoutIt() {
+        ElasticCluster cluster = Fixtures.clusterWith("update: {restartTrigger: now}");
+        Observation seen = World.settled(Fixtures.cluster()).observe();
+        seen.statefulSets().forEach(set -> set.getSpec()
+                .setTemplate(PodTemplate.withoutPrivilege(set.getSpec().getTemplate())));
+
+        assertThat(PodTemplate.raisesMaxMapCount(fit(cluster, seen, "no label", "no label").template()))
+                .isFalse();
+    }
+
+    @Test
+    void refusalThatEndsBetweenTheDryRunsDoesNotCount() {
+        ElasticCluster cluster = Fixtures.cluster();
+        Queue<String> refusals = new ArrayDeque<>(List.of("serviceaccount \"search\" not found"));
+
+        assertThat(PodPrivilegeRule.fit(
+                        cluster,
+                        pool(cluster),
+                        new World(cluster).observe(),
+                        revision(cluster),
+                        tried -> Optional.ofNullable(refusals.poll())))
+                .isEqualTo(revision(cluster));
     }
 
     @Test
@@ -104,11 +132,25 @@ class PodPrivilegeRuleTest {
         assertThat(afterAsking(asked, next).hash()).isEqualTo(next.hash());
     }
 
-    private static Revision afterAsking(ElasticCluster cluster, Revision stored) {
-        Observation seen = new World(cluster)
-                .revision(stored.asRecord(cluster, pool(cluster).name()))
-                .observe();
-        return revision(PodPrivilegeRule.withRequestedContainer(cluster, seen));
+    @Test
+    void removingTheModeRestartsNothingButTakesBackARestartThatHasNotEnded() {
+        ElasticCluster plain = Fixtures.cluster();
+        Revision with = revision(plain);
+        Revision without = new Revision(with.hash(), PodTemplate.withoutPrivilege(with.template()));
+        Revision requested = afterAsking(Fixtures.clusterWith(ASKED), without);
+
+        assertThat(afterAsking(plain, requested).hash()).isEqualTo(requested.hash());
+        assertThat(afterAsking(plain, requested, without).hash()).isEqualTo(without.hash());
+        ElasticCluster changed = Fixtures.clusterWith("update: {restartTrigger: now}");
+        assertThat(afterAsking(changed, requested)).isEqualTo(revision(changed));
+    }
+
+    private static Revision afterAsking(ElasticCluster cluster, Revision... stored) {
+        World world = new World(cluster);
+        for (Revision revision : stored) {
+            world.revision(revision.asRecord(cluster, pool(cluster).name()));
+        }
+        return revision(PodPrivilegeRule.withRequestedContainer(cluster, world.observe()));
     }
 
     private static Revision fit(ElasticCluster cluster, Observation seen, String ofPrivileged, String ofOther) {
