@@ -195,6 +195,7 @@ final class ClusterWatches implements ReconcileSteps.Background {
                                 result.seen().pods().stream().map(Pod::getMetadata))
                         .map(ObjectMeta::getLabels)
                         .collect(Collectors.toUnmodifiableSet()),
+                result.cluster().getSpec().networkPolicy().httpFrom() != null,
                 result.seen().pods().size() > target.endpoints().size(),
                 SecretData.text(children.own(Secret.class, cluster, Names.fileRealm(name)), "roles.yml")
                         .orElse(""),

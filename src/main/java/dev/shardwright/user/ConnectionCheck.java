@@ -148,10 +148,10 @@ final class ConnectionCheck {
                         + " clientAuthentication to Optional there, or remove the realm"));
     }
 
-    /** Without httpFrom, the operator's own policy admits all clients. With spec.url, they can come through a proxy. */
+    /** If the operator's own policy admits all clients, no other can block them. With spec.url, they can come through a proxy. */
     private Optional<ResourceFinding> whyBlocked(ElasticUser user, ElasticCluster cluster, Realm realm, Instant now) {
         NetworkPolicySpec policy = cluster.getSpec().networkPolicy();
-        if ((!policy.disabled() && policy.httpFrom() == null) || user.getSpec().url() != null) {
+        if ((!policy.disabled() && !realm.limitsClients()) || user.getSpec().url() != null) {
             return Optional.empty();
         }
         String namespace = user.getMetadata().getNamespace();

@@ -419,7 +419,15 @@ public class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKube
     @Override
     public Optional<Realms.Realm> realm(ResourceID cluster) {
         return Optional.of(new Realms.Realm(
-                clusterUid, ENDPOINT.target(), Optional.empty(), Set.of(), false, roles, Map.of(), Optional.empty()));
+                clusterUid,
+                ENDPOINT.target(),
+                Optional.empty(),
+                Set.of(),
+                false,
+                false,
+                roles,
+                Map.of(),
+                Optional.empty()));
     }
 
     @Override

@@ -324,6 +324,7 @@ final class SiteKubernetes extends FakeWorkflowKubernetes {
                         Optional.empty(),
                         Set.of(),
                         false,
+                        false,
                         OperatorLogins.roles(),
                         Map.of(),
                         Optional.empty()));

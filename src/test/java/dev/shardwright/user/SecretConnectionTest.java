@@ -195,8 +195,8 @@ class SecretConnectionTest {
             {podSelector: {matchLabels: {app: shop}}}                           | True Available
             {podSelector: {matchLabels: {app.kubernetes.io/name: shardwright-copy}}} | False BlockedByNetworkPolicy
             """)
-    void withHttpFromThePodsOfTheOperatorDoNotCountAsTheApplication(String peer, String ready) {
-        cluster("networkPolicy: {httpFrom: []}");
+    void policyOfTheClusterCountsWhateverItsSpecSaysAndOurPodsAreNoApplication(String peer, String ready) {
+        world.limitsClients = true;
         world.objects.policies.add(Serialization.unmarshal(
                 "---\n{metadata: {name: es-nodes}, spec: {policyTypes: [Ingress], ingress: [{from: [" + peer + "]}]}}",
                 NetworkPolicy.class));

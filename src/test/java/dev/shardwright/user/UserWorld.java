@@ -58,6 +58,7 @@ public final class UserWorld {
     Optional<String> certificate = Optional.empty();
     boolean tls = true;
     boolean paused;
+    boolean limitsClients;
     boolean hasOtherNodes;
 
     /** Each write has two points: before it is made, and before its answer arrives. */
@@ -184,6 +185,7 @@ public final class UserWorld {
                 target(),
                 certificate,
                 Set.of(Labels.selector("es", "data")),
+                limitsClients,
                 hasOtherNodes,
                 fileRoles.entrySet().stream()
                         .map(role -> role.getKey() + ": {cluster: [" + role.getValue() + "]}\n")

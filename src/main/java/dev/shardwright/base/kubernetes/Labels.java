@@ -48,6 +48,9 @@ public final class Labels {
      */
     public static final String SPEC_ANNOTATIONS = Names.GROUP + "/spec-annotations";
 
+    /** No pod has this label. The NetworkPolicy of a first start admits it, until the clients of the cluster are known. */
+    public static final String UNNAMED_CLIENTS = Names.GROUP + "/unnamed-clients";
+
     /** Annotation: the hash of the last apply of the operator. */
     public static final String APPLIED_HASH = Names.GROUP + "/applied-hash";
 

@@ -1,17 +1,13 @@
 package dev.shardwright.cluster.actions;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import dev.shardwright.cluster.trial.Admission;
-import dev.shardwright.base.kubernetes.errors.ApiErrors;
-import dev.shardwright.base.kubernetes.errors.ApplyFailure;
-import java.util.HashSet;
-import java.util.Set;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.Legacy;
 import dev.shardwright.api.NodePool;
 import dev.shardwright.api.Takeover;
 import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.base.kubernetes.apply.DesiredObject;
+import dev.shardwright.base.kubernetes.errors.ApiErrors;
+import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.actions.ClusterObjects.OwnerSpec;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.plan.nodes.PoolTarget;
@@ -23,15 +19,19 @@ import dev.shardwright.cluster.resources.TakeoverStatefulSet;
 import dev.shardwright.cluster.resources.pod.SuspendedPod;
 import dev.shardwright.cluster.resources.revision.PodInputs;
 import dev.shardwright.cluster.resources.revision.Revision;
+import dev.shardwright.cluster.trial.Admission;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The objects of the pools, each with its inputs. */

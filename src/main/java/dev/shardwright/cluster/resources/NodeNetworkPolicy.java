@@ -43,6 +43,11 @@ public final class NodeNetworkPolicy {
         return of(cluster, List.of(transport, rule(admitted, Names.HTTP_PORT), rule(List.of(), Names.READINESS_PORT)));
     }
 
+    /** A peer without pods, by which the policy of a first start differs from one for an empty httpFrom. */
+    public static NetworkPolicyPeer unnamedClients() {
+        return pods(Map.of(Labels.MANAGED_BY, Names.OPERATOR, Labels.UNNAMED_CLIENTS, "true"));
+    }
+
     /** Whether a peer has only pods that the operator runs, and so no application. */
     public static boolean isOwn(NetworkPolicyPeer peer) {
         Map<String, String> labels =

@@ -1,6 +1,5 @@
 package dev.shardwright.cluster.trial;
 
-import dev.shardwright.base.kubernetes.pods.SelectorMatch;
 import static dev.shardwright.base.kubernetes.pods.UserContainers.each;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -16,6 +15,7 @@ import dev.shardwright.base.kubernetes.errors.ApiErrors;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.base.kubernetes.errors.Rejection;
 import dev.shardwright.base.kubernetes.pods.QuotaUsage.Replacement;
+import dev.shardwright.base.kubernetes.pods.SelectorMatch;
 import dev.shardwright.base.kubernetes.references.Reference;
 import dev.shardwright.base.kubernetes.references.Reference.Use;
 import dev.shardwright.base.kubernetes.references.ReferenceFields;
@@ -365,7 +365,8 @@ public final class TrialRunner {
     /** The anti-affinity of a running node also keeps other pods off its host. */
     private List<LabelSelector> selectors() {
         return Stream.of(
-                        SelectorMatch.selectors(api.list(Service.class, namespace()), api.list(PodDisruptionBudget.class, namespace())),
+                        SelectorMatch.selectors(
+                                api.list(Service.class, namespace()), api.list(PodDisruptionBudget.class, namespace())),
                         Stream.concat(
                                         seen.statefulSets().stream()
                                                 .map(set -> set.getSpec().getTemplate()),

@@ -1,7 +1,5 @@
 package dev.shardwright.cluster.actions;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.shardwright.cluster.World;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -13,6 +11,7 @@ import dev.shardwright.base.kubernetes.cache.Children;
 import dev.shardwright.base.kubernetes.errors.ApplyFailure;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.Scene;
+import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.observation.PendingDeletions;
 import dev.shardwright.cluster.plan.Planner;
@@ -44,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cache can change between the observation and the writes of one reconcile. */
@@ -120,8 +120,8 @@ class PlanExecutorTest {
 
         assertThat(appliedKinds.contains("ControllerRevision")).isEqualTo(!waits);
         assertThat(failures.stream()
-                        .anyMatch(failure ->
-                                failure.reason().isPresent() && failure.message().contains(refusal)))
+                        .anyMatch(failure -> failure.reason().isPresent()
+                                && failure.message().contains(refusal)))
                 .isEqualTo(waits);
     }
 

@@ -1,15 +1,14 @@
 package dev.shardwright.migration.documents;
 
-import dev.shardwright.migration.documents.OperatorPod;
-import dev.shardwright.simulation.VirtualClock;
-import dev.shardwright.fakes.SimulatedOperator;
-import dev.shardwright.fakes.FakeWorkflowKubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.snapshot.Migration;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Fixtures;
+import dev.shardwright.fakes.FakeWorkflowKubernetes;
+import dev.shardwright.fakes.SimulatedOperator;
+import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

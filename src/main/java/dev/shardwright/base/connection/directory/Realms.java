@@ -24,6 +24,7 @@ public final class Realms {
      * @param target the addresses of the nodes that get requests
      * @param certificate the stored certificate of the HTTP port with its chain; empty if there is none
      * @param podLabels the labels that its pods have, also while they do not exist
+     * @param limitsClients whether its NetworkPolicy admits only some clients, also if the spec names none
      * @param hasOtherNodes whether there are more nodes, which start or are not ready
      * @param roles the stored roles.yml
      * @param roleStates what Elasticsearch does with its roles; empty for one that was not checked yet
@@ -34,6 +35,7 @@ public final class Realms {
             Target target,
             Optional<String> certificate,
             Set<Map<String, String>> podLabels,
+            boolean limitsClients,
             boolean hasOtherNodes,
             String roles,
             Map<String, Optional<RoleState>> roleStates,

@@ -1,20 +1,20 @@
 package dev.shardwright.base.kubernetes.pods;
 
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
-import io.fabric8.kubernetes.api.model.Service;
-import java.util.Objects;
-import java.util.stream.Stream;
 import dev.shardwright.api.Copies;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Evaluates selectors as Kubernetes does. */
 public final class SelectorMatch {
@@ -38,7 +38,9 @@ public final class SelectorMatch {
     /** The selectors of those that have one. */
     public static Stream<LabelSelector> selectors(List<Service> services, List<PodDisruptionBudget> budgets) {
         return Stream.concat(
-                        services.stream().map(service -> new LabelSelector(List.of(), service.getSpec().getSelector())),
+                        services.stream()
+                                .map(service -> new LabelSelector(
+                                        List.of(), service.getSpec().getSelector())),
                         budgets.stream().map(budget -> budget.getSpec().getSelector()))
                 .filter(Objects::nonNull);
     }

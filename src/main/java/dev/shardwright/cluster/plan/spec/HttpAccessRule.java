@@ -12,6 +12,7 @@ import dev.shardwright.base.kubernetes.Ownership;
 import dev.shardwright.base.kubernetes.Remedies;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.observation.VolumeClaims;
 import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.plan.problems.Problem;
 import dev.shardwright.cluster.resources.DrillNetworkPolicy;
@@ -25,7 +26,7 @@ import java.util.Optional;
 
 /**
  * Policies add up, so a cluster without networkPolicy.httpFrom would open its HTTP port in a namespace that limits all
- * ingress. This rule prevents that, unless clients may rely on the port: the cluster runs with it, or its data comes back.
+ * ingress. This rule prevents that, unless clients may rely on the port: the cluster runs with it, or its data has come back.
  */
 public final class HttpAccessRule {
     private HttpAccessRule() {}
@@ -61,11 +62,15 @@ public final class HttpAccessRule {
         }
         boolean isNew = ClusterSpecRule.isNew(cluster, seen);
         // The stored policy is the record of this rule, so a lost status opens nothing.
-        Optional<List<NetworkPolicyPeer>> kept = isNew ? Optional.of(List.of()) : storedClients(cluster, policies);
-        boolean hasNoClient = kept.filter(List::isEmpty).isPresent();
-        State recovery =
-                AwaitedData.recorded(cluster).map(RecoveryStatus::state).orElse(State.Waiting);
-        if (kept.isEmpty() || (hasNoClient && (recovery == State.Restoring || recovery == State.Restored))) {
+        List<NetworkPolicyPeer> unnamed = List.of(NodeNetworkPolicy.unnamedClients());
+        Optional<List<NetworkPolicyPeer>> kept = isNew ? Optional.of(unnamed) : storedClients(cluster, policies);
+        boolean isFirstStart = kept.equals(Optional.of(unnamed));
+        // A standby that is promoted as it is ends as Cancelled.
+        boolean hasDataBack = AwaitedData.recorded(cluster)
+                .map(RecoveryStatus::state)
+                .filter(state -> state == State.Restored || state == State.Cancelled)
+                .isPresent();
+        if (kept.isEmpty() || (isFirstStart && hasDataBack)) {
             return new Decision(
                     Optional.empty(),
                     Optional.empty(),
@@ -74,7 +79,7 @@ public final class HttpAccessRule {
         // With restoreFrom, only the nodes can tell whether there is something to restore.
         boolean waits = isNew
                 ? cluster.getSpec().restoreFrom() == null
-                : hasNoClient && !recovery.isOpen() && !seen.mayHaveClients();
+                : isFirstStart && !mayGetData(cluster, seen) && !seen.mayHaveClients();
         Message request = request(
                 cluster,
                 limits,
@@ -83,6 +88,14 @@ public final class HttpAccessRule {
                 ? new Decision(
                         kept, Optional.of(new Problem(ConditionReason.ClientsNotNamed, request)), Optional.empty())
                 : new Decision(kept, Optional.empty(), Optional.of(request));
+    }
+
+    /** Without a status, the claims show whether the nodes have formed a cluster, and whether its recovery has ended. */
+    private static boolean mayGetData(ElasticCluster cluster, Observation seen) {
+        return AwaitedData.recorded(cluster)
+                .map(recovery -> recovery.state().isOpen())
+                .orElseGet(() -> seen.claims().stream().noneMatch(VolumeClaims::isLabelled)
+                        || seen.claims().stream().anyMatch(AwaitedData::isMarked));
     }
 
     /** Whether a policy limits the ingress of all pods of its namespace. */
@@ -106,7 +119,8 @@ public final class HttpAccessRule {
                 .findFirst()
                 .map(policy -> httpRules(policy).stream()
                         .flatMap(rule -> rule.getFrom().stream())
-                        .filter(peer -> !NodeNetworkPolicy.isOwn(peer))
+                        .filter(peer ->
+                                !NodeNetworkPolicy.isOwn(peer) || peer.equals(NodeNetworkPolicy.unnamedClients()))
                         .toList());
     }
 

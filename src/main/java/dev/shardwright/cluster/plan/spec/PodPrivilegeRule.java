@@ -1,7 +1,5 @@
 package dev.shardwright.cluster.plan.spec;
 
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import java.util.function.Supplier;
 import dev.shardwright.api.ElasticCluster;
 import dev.shardwright.api.MaxMapCount;
 import dev.shardwright.api.NodePool;
@@ -12,10 +10,12 @@ import dev.shardwright.cluster.observation.Observation;
 import dev.shardwright.cluster.resources.pod.PodTemplate;
 import dev.shardwright.cluster.resources.revision.PodInputs;
 import dev.shardwright.cluster.resources.revision.Revision;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Decides whether pods have the privileged init container if the spec has no mode. The stored revision is the record of
@@ -62,7 +62,8 @@ public final class PodPrivilegeRule {
         // The same refusal for both says nothing about the privilege. A cluster then keeps what it has.
         boolean runsWithout = !seen.statefulSets().isEmpty()
                 && seen.statefulSets().stream()
-                        .noneMatch(set -> PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
+                        .noneMatch(set ->
+                                PodTemplate.raisesMaxMapCount(set.getSpec().getTemplate()));
         return runsWithout || !again.equals(ofOther) ? without : revision;
     }
 
@@ -82,7 +83,9 @@ public final class PodPrivilegeRule {
             return cluster;
         }
         Function<NodePool, Optional<PodTemplateSpec>> stored = pool -> seen.frozenTemplate(
-                cluster, pool.name(), PodInputs.of(cluster, pool, seen.secureSettings()).revision());
+                cluster,
+                pool.name(),
+                PodInputs.of(cluster, pool, seen.secureSettings()).revision());
         return cluster.withSpec(cluster.getSpec().withPools(pool -> {
             // The revision without the container is deleted after the restart.
             Optional<PodTemplateSpec> plain = stored.apply(pool);
@@ -90,7 +93,8 @@ public final class PodPrivilegeRule {
                 return pool;
             }
             NodePool requested = pool.withPodTemplate(TemplateOverlay.compose(pool.podTemplate(), REQUESTED));
-            boolean lacksIt = plain.filter(template -> !PodTemplate.raisesMaxMapCount(template)).isPresent();
+            boolean lacksIt = plain.filter(template -> !PodTemplate.raisesMaxMapCount(template))
+                    .isPresent();
             return lacksIt || stored.apply(requested).isPresent() ? requested : pool;
         }));
     }

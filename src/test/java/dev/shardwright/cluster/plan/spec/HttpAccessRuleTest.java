@@ -10,6 +10,7 @@ import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.cluster.Fixtures;
 import dev.shardwright.cluster.World;
 import dev.shardwright.cluster.observation.Observation;
+import dev.shardwright.cluster.plan.bootstrap.AwaitedData;
 import dev.shardwright.cluster.resources.NodeNetworkPolicy;
 import dev.shardwright.migration.documents.resources.CopyJob;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who reaches the HTTP port, and when the operator opens it in a namespace that limits all ingress. */
 class HttpAccessRuleTest {
@@ -87,19 +89,39 @@ class HttpAccessRuleTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Waiting      | asks, with 0 clients
-            Restoring    | asks, open
+            Restoring    | asks, with 0 clients
             Restored     | asks, open
+            Cancelled    | asks, open
             StartedEmpty | waits
-            Cancelled    | waits
             """)
-    void recoveryOpensThePortOnlyForDataThatComesBack(RecoveryStatus.State state, String outcome) {
-        ElasticCluster cluster = Fixtures.formed(Fixtures.clusterWith(RESTORE));
-        cluster.setStatus(ElasticClusterStatusBuilder.builder(cluster.getStatus())
-                .recovery(new RecoveryStatus(state, null, ""))
-                .build());
+    void firstStartOpensThePortWhenItServesDataThatCameBack(RecoveryStatus.State state, String outcome) {
+        ElasticCluster cluster = inRecovery(state);
+
+        assertThat(outcome(cluster, World.settled(cluster).observe(), DENY_ALL, ofFirstStart()))
+                .isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
+    @EnumSource(RecoveryStatus.State.class)
+    void removalOfAnEmptyListNeitherOpensNorWaits(RecoveryStatus.State state) {
+        ElasticCluster cluster = inRecovery(state);
 
         assertThat(outcome(cluster, World.settled(cluster).observe(), DENY_ALL, own("networkPolicy: {httpFrom: []}")))
-                .isEqualTo(outcome);
+                .isEqualTo("asks, with 0 clients");
+    }
+
+    @Test
+    void firstStartWithoutItsStatusWaitsUnlessItsDataCanStillCome() {
+        ElasticCluster cluster = Fixtures.clusterWith(RESTORE);
+        Observation forming = new World(cluster).claims(Optional.empty()).observe();
+        Observation formed =
+                new World(cluster).claims(Optional.of(Fixtures.UUID)).observe();
+
+        assertThat(outcome(cluster, forming, DENY_ALL, ofFirstStart())).isEqualTo("asks, with 0 clients");
+        assertThat(outcome(cluster, formed, DENY_ALL, ofFirstStart())).isEqualTo("waits");
+        formed.claims().forEach(claim -> claim.getMetadata().setAnnotations(Map.of(AwaitedData.ANNOTATION, "true")));
+        assertThat(outcome(cluster, formed, DENY_ALL, ofFirstStart())).isEqualTo("asks, with 0 clients");
+        assertThat(written(cluster, formed, ofFirstStart())).isEqualTo(ofFirstStart());
     }
 
     @Test
@@ -110,11 +132,7 @@ class HttpAccessRuleTest {
         assertThat(outcome(cluster, running, DENY_ALL, own(""))).isEqualTo("asks, open");
         assertThat(outcome(cluster, running, DENY_ALL, own(SHOP))).isEqualTo("asks, with 1 clients");
         assertThat(outcome(cluster, running, own(SHOP))).isEqualTo("open");
-        assertThat(NodeNetworkPolicy.of(
-                        HttpAccessRule.decide(cluster, running, List.of(DENY_ALL, own(SHOP)))
-                                .applyTo(cluster),
-                        "operators"))
-                .isEqualTo(own(SHOP));
+        assertThat(written(cluster, running, own(SHOP))).isEqualTo(own(SHOP));
     }
 
     @Test
@@ -134,8 +152,29 @@ class HttpAccessRuleTest {
                 ? "waits"
                 : (decision.advice().isPresent() ? "asks, " : "")
                         + decision.clients()
-                                .map(from -> "with " + from.size() + " clients")
+                                .map(from -> "with "
+                                        + from.stream()
+                                                .filter(peer -> !NodeNetworkPolicy.isOwn(peer))
+                                                .count() + " clients")
                                 .orElse("open");
+    }
+
+    private static ElasticCluster inRecovery(RecoveryStatus.State state) {
+        ElasticCluster cluster = Fixtures.formed(Fixtures.clusterWith(RESTORE));
+        cluster.setStatus(ElasticClusterStatusBuilder.builder(cluster.getStatus())
+                .recovery(new RecoveryStatus(state, null, ""))
+                .build());
+        return cluster;
+    }
+
+    private static NetworkPolicy ofFirstStart() {
+        ElasticCluster cluster = Fixtures.clusterWith(RESTORE);
+        return written(cluster, new World(cluster).observe(), DENY_ALL);
+    }
+
+    private static NetworkPolicy written(ElasticCluster cluster, Observation seen, NetworkPolicy stored) {
+        return NodeNetworkPolicy.of(
+                HttpAccessRule.decide(cluster, seen, List.of(DENY_ALL, stored)).applyTo(cluster), "operators");
     }
 
     private static NetworkPolicy own(String fields) {

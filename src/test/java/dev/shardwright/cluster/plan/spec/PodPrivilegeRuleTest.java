@@ -1,8 +1,5 @@
 package dev.shardwright.cluster.plan.spec;
 
-import java.util.List;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.shardwright.api.ElasticCluster;
@@ -15,7 +12,10 @@ import dev.shardwright.cluster.resources.pod.PodTemplate;
 import dev.shardwright.cluster.resources.revision.Revision;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +55,8 @@ class PodPrivilegeRuleTest {
         seen.statefulSets().forEach(set -> set.getSpec()
                 .setTemplate(PodTemplate.withoutPrivilege(set.getSpec().getTemplate())));
 
-        assertThat(PodTemplate.raisesMaxMapCount(fit(cluster, seen, "no label", "no label").template()))
+        assertThat(PodTemplate.raisesMaxMapCount(
+                        fit(cluster, seen, "no label", "no label").template()))
                 .isFalse();
     }
 
