@@ -3,6 +3,7 @@ package dev.shardwright.cluster.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.shardwright.api.CertificateStatus;
@@ -20,12 +21,14 @@ import dev.shardwright.cluster.security.TlsPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +86,8 @@ class ClientCertificateTest {
     void clientOfTheOperatorShowsTheCertificate() throws IOException {
         store.specify(REQUIRED);
         store.reconcile();
-        AtomicInteger requests = new AtomicInteger();
+        // The number of requests can vary: while an answer is slow, the client asks whether the node still answers.
+        Set<Principal> clients = ConcurrentHashMap.newKeySet();
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(node().context()) {
             @Override
@@ -95,7 +99,7 @@ class ClientCertificateTest {
         });
         server.createContext("/", exchange -> {
             try (exchange) {
-                requests.incrementAndGet();
+                clients.add(((HttpsExchange) exchange).getSSLSession().getPeerPrincipal());
                 exchange.sendResponseHeaders(200, -1);
             }
         });
@@ -107,10 +111,10 @@ class ClientCertificateTest {
                                 "localhost", "127.0.0.1", server.getAddress().getPort())));
         try (HttpElasticsearch client = new HttpElasticsearch(target.presenting(Optional.empty()))) {
             client.health();
-            assertThat(requests).hasValue(0);
+            assertThat(clients).isEmpty();
             client.retarget(target);
             client.health();
-            assertThat(requests).hasValue(1);
+            assertThat(clients).hasSize(1);
         } finally {
             server.stop(0);
         }
