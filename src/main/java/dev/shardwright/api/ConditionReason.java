@@ -489,7 +489,7 @@ public enum ConditionReason implements Reason {
             CredentialsValid,
             "False",
             "your transport certificate or its issuer expires in 30 days, or in a tenth of its lifetime if that is less."
-                    + " After that, a node that starts cannot join",
+                    + " With an expired certificate, a node that starts cannot join",
             "renew it, or remove `transport.tls.secretName`"),
     TrustSecretUnusable(
             CredentialsValid,

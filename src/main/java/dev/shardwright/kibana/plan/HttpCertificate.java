@@ -115,7 +115,7 @@ record HttpCertificate(List<Secret> secrets, Optional<String> certificate, Optio
     private static HttpCertificate copied(KibanaView view, StoredCertificate stored, CertificateChecks checks) {
         String source = view.spec().http().tls().secretName();
         HttpCertificateCopy own =
-                HttpCertificateCopy.of(source, view.secrets().get(source), stored, checks, view.now());
+                HttpCertificateCopy.ofKibana(source, view.secrets().get(source), stored, checks, view.now());
         Optional<Secret> retired = authority(view, checks)
                 .filter(earlier -> stored.certificate()
                         .filter(pem -> !checks.hasIssued(earlier, pem))

@@ -48,6 +48,9 @@ class SuppliedCertificateTest {
         String encryptedPkcs1 = traditional(rsa)
                 .replaceFirst(
                         "\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00112233445566778899AABBCCDDEEFF\n\n");
+        String both = traditional(new KeyPair(null, Pem.privateKey(KEY).orElseThrow()));
+        String sec1 = both.substring(both.indexOf("-----BEGIN EC PRIVATE"));
+        String parameters = both.replace(sec1, "");
         Instant end = NOW.plus(Duration.ofDays(90));
         return Stream.of(
                 new Case("as the operator issues them", CRT, KEY, CA, NOW, null),
@@ -72,6 +75,16 @@ class SuppliedCertificateTest {
                         NOW,
                         Defect.CHAIN_BROKEN),
                 new Case("leaf twice", CRT + CRT, KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("root twice", CRT + CA + CA, KEY, CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("self-signed twice", CA + CA, AUTHORITY.privateKeyPem(), CA, NOW, Defect.CHAIN_BROKEN),
+                new Case("key after its parameters", CRT, parameters + sec1, CA, NOW, null),
+                new Case("lines of Windows", CRT, (parameters + sec1).replace("\n", "\r\n"), CA, NOW, null),
+                new Case("header in the older form", CRT, sec1.replaceFirst("\n", "\nA: b\n\n"), CA, NOW, null),
+                new Case("gap after parameters", CRT, parameters + "\n" + sec1, CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("text after parameters", CRT, parameters + "# a\n" + sec1, CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("PKCS#8 after parameters", CRT, parameters + KEY, CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("header in PKCS#8", CRT, KEY.replaceFirst("\n", "\nA: b\n"), CA, NOW, Defect.KEY_UNREADABLE),
+                new Case("space in a line", CRT, KEY.replaceFirst("\n(....)", "\n$1 "), CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("key is not PEM", CRT, "<html>", CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("truncated key", CRT, KEY.substring(0, 60), CA, NOW, Defect.KEY_UNREADABLE),
                 new Case("certificate before the key", CRT, CRT + KEY, CA, NOW, Defect.KEY_UNREADABLE),

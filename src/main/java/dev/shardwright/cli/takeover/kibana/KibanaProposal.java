@@ -226,6 +226,7 @@ final class KibanaProposal {
                         Optional.of(files.get("tls.crt")),
                         Optional.of(files.get("tls.key")),
                         Optional.ofNullable(files.get("ca.crt")))
+                .forKibana()
                 .problem(facts.now())
                 .isPresent();
     }

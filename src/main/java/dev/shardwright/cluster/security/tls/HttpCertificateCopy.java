@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -41,17 +42,39 @@ public record HttpCertificateCopy(
      */
     public static HttpCertificateCopy of(
             String source, Optional<Secret> supplied, StoredCertificate stored, CertificateChecks checks, Instant now) {
+        return of(source, supplied, stored, UnaryOperator.identity(), checks, now);
+    }
+
+    /** The same for Kibana, which loads some files that Elasticsearch does not. */
+    public static HttpCertificateCopy ofKibana(
+            String source, Optional<Secret> supplied, StoredCertificate stored, CertificateChecks checks, Instant now) {
+        return of(source, supplied, stored, SuppliedCertificate::forKibana, checks, now);
+    }
+
+    private static HttpCertificateCopy of(
+            String source,
+            Optional<Secret> supplied,
+            StoredCertificate stored,
+            UnaryOperator<SuppliedCertificate> reader,
+            CertificateChecks checks,
+            Instant now) {
         StoredCertificate offered = StoredCertificate.of(source, supplied);
-        Optional<SuppliedCertificate.Defect> offeredProblem = problem(offered, checks, now);
+        Optional<SuppliedCertificate.Defect> offeredProblem =
+                reader.apply(checked(offered, checks)).problem(now);
+        Optional<SuppliedCertificate.Defect> storedProblem =
+                reader.apply(checked(stored, checks)).problem(now);
         if (offeredProblem.isEmpty()) {
-            return ofLoadable(offered, stored, checks, now);
+            return ofLoadable(offered, stored, storedProblem.isEmpty(), checks, now);
         }
         String what = FIELD
                 + (supplied.isEmpty()
                         ? "there is no Secret " + source + " in this namespace"
                         : "Secret " + source + ": " + offeredProblem.get().message() + encoding(offered));
         boolean missing = isMissing(offeredProblem.get());
-        if (!isGoodEnough(stored, checks, now)) {
+        // Nodes can also start with an expired certificate.
+        if (storedProblem
+                .filter(defect -> defect != SuppliedCertificate.Defect.EXPIRED)
+                .isPresent()) {
             return new HttpCertificateCopy(
                     Optional.empty(),
                     Optional.empty(),
@@ -76,7 +99,11 @@ public record HttpCertificateCopy(
      * cluster that has such a certificate must get its renewals, and must start again from a backup of its manifests.
      */
     private static HttpCertificateCopy ofLoadable(
-            StoredCertificate offered, StoredCertificate stored, CertificateChecks checks, Instant now) {
+            StoredCertificate offered,
+            StoredCertificate stored,
+            boolean isStoredValid,
+            CertificateChecks checks,
+            Instant now) {
         StoredCertificate copy =
                 new StoredCertificate(stored.name(), offered.certificate(), offered.key(), offered.trust());
         // Another ca.crt restarts each Kibana, so a root is added only when the copy changes anyway.
@@ -84,7 +111,7 @@ public record HttpCertificateCopy(
             copy = copy.trusting(Optional.of(trusted(offered, checks)));
         }
         Optional<Flaw> flaw = flaw(copy, checks, now);
-        boolean keeps = flaw.isPresent() && isBetter(stored, flaw.get(), checks, now);
+        boolean keeps = flaw.isPresent() && isStoredValid && isBetter(stored, flaw.get(), checks, now);
         // Without ca.crt, clients must have the root themselves. That is a mistake only if they needed none so far.
         boolean leavesRootToClients = copy.trust().isEmpty()
                 && flaw.filter(Flaw::onlyLacksRoot).isPresent()
@@ -102,9 +129,6 @@ public record HttpCertificateCopy(
     }
 
     private static boolean isBetter(StoredCertificate stored, Flaw offered, CertificateChecks checks, Instant now) {
-        if (problem(stored, checks, now).isPresent()) {
-            return false;
-        }
         Optional<Flaw> flaw = flaw(stored, checks, now);
         return flaw.isEmpty() || (flaw.get().onlyLacksRoot() && !offered.onlyLacksRoot());
     }
@@ -170,16 +194,7 @@ public record HttpCertificateCopy(
                 || problem == SuppliedCertificate.Defect.KEY_MISSING;
     }
 
-    /** Nodes can also start with an expired certificate. */
-    private static boolean isGoodEnough(StoredCertificate stored, CertificateChecks checks, Instant now) {
-        return problem(stored, checks, now)
-                .filter(problem -> problem != SuppliedCertificate.Defect.EXPIRED)
-                .isEmpty();
-    }
-
-    private static Optional<SuppliedCertificate.Defect> problem(
-            StoredCertificate certificate, CertificateChecks checks, Instant now) {
-        return checks.supplied(certificate.certificate(), certificate.key(), certificate.trust())
-                .problem(now);
+    private static SuppliedCertificate checked(StoredCertificate certificate, CertificateChecks checks) {
+        return checks.supplied(certificate.certificate(), certificate.key(), certificate.trust());
     }
 }

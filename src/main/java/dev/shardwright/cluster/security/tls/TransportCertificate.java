@@ -48,12 +48,18 @@ public record TransportCertificate(
                             + " with its ciphers on the transport port and wait until all nodes have restarted");
         }
         String issuer = peer.issuerPem().orElseThrow();
+        // Java does not check the dates of an issuer that it trusts, and cert-manager lets a certificate outlive it.
+        boolean endsItself = checks.info(chain)
+                .orElseThrow()
+                .notAfter()
+                .equals(checks.server(chain, issuer).ends());
+        String consequence = endsItself
+                ? ", and nodes then cannot connect to each other. Renew it there"
+                : ", and the operator then refuses this Secret. Renew the issuer, and then the certificate";
         Optional<Problem> ends = HttpCertificateCopy.nearEnd(chain, issuer, checks, now)
                 .map(end -> new Problem(
                         ConditionReason.TransportCertificateEnds,
-                        FIELD + source + end
-                                + ", and nodes then cannot connect to each other. Renew it there, or remove"
-                                + " the field"));
+                        FIELD + source + end + consequence + ", or remove the field"));
         IssuedCertificate leaf = new IssuedCertificate(chain, files.key().orElseThrow());
         return new TransportCertificate(Optional.of(new Signer.WithoutKey(issuer, leaf)), ends, Optional.empty());
     }

@@ -7,11 +7,15 @@ import dev.shardwright.api.CertificateStatus;
 import dev.shardwright.api.ConditionReason;
 import dev.shardwright.base.certificates.CertificateAuthority;
 import dev.shardwright.base.certificates.CertificateAuthority.IssuedCertificate;
+import dev.shardwright.base.certificates.CertificateChecks;
 import dev.shardwright.base.certificates.LeafRequest;
 import dev.shardwright.cluster.security.Credentials;
 import dev.shardwright.cluster.security.Store;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +53,24 @@ class HttpCertificateCopyTest {
         supply(TWO);
         store.reconcile();
         assertThat(store.text("es-http-certs", "tls.crt")).contains(TWO.certificatePem());
+    }
+
+    @Test
+    void rootTwiceIsRefusedForNodesAndNotForKibana() {
+        supply(ONE);
+        store.reconcile();
+        Map<String, Secret> before = new TreeMap<>(store.own);
+        Map<String, String> texts = new TreeMap<>(texts(TWO));
+        texts.put("tls.crt", TWO.certificatePem() + USERS.certificatePem().repeat(2));
+        store.user("mine", texts);
+        assertWarnsAndKeeps(before, ConditionReason.HttpCertificateBroken, "each only once");
+
+        texts.replaceAll((key, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+        Optional<Secret> secret =
+                Optional.of(new SecretBuilder().withData(texts).build());
+        StoredCertificate running = StoredCertificate.of("copy", secret);
+        assertThat(HttpCertificateCopy.ofKibana("mine", secret, running, new CertificateChecks(), NOW))
+                .isEqualTo(new HttpCertificateCopy(Optional.of(running), Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest(name = "{0}: {1}")

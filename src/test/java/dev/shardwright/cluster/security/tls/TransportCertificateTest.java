@@ -346,6 +346,20 @@ class TransportCertificateTest {
     }
 
     @Test
+    void onlyTheEndOfTheCertificateItselfIsAnOutage() {
+        Instant end = NOW.plus(Duration.ofDays(2));
+        CompanyAuthority brief = ROOT.issues("brief", "EC", end, Map.of());
+        store.specify(TRANSPORT);
+        store.user("nodes", server(brief, "EC", END).secret(brief));
+        assertThat(store.reconcile().warnings().getFirst().message())
+                .contains("Renew the issuer, and then the certificate")
+                .doesNotContain("cannot connect");
+
+        store.user("nodes", server(brief, "EC", end).secret(brief));
+        assertThat(store.reconcile().warnings().getFirst().message()).contains("cannot connect");
+    }
+
+    @Test
     void clientCertificateWithoutAnAuthorityIsReplacedBeforeItEnds() {
         store.specify(BOTH_WITH_CLIENTS);
         store.reconcile();
