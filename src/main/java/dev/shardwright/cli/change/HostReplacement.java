@@ -3,6 +3,7 @@ package dev.shardwright.cli.change;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.shardwright.base.kubernetes.Labels;
 import dev.shardwright.base.kubernetes.Names;
+import dev.shardwright.base.kubernetes.pods.HostFit;
 import dev.shardwright.base.kubernetes.pods.SelectorMatch;
 import dev.shardwright.base.util.Json;
 import dev.shardwright.cli.kubectl.KubectlFailure;
@@ -10,6 +11,7 @@ import dev.shardwright.cli.kubectl.OwnKind;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
+import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cluster.observation.watches.VolumeHostWatch;
 import io.fabric8.kubernetes.api.model.Node;
@@ -22,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Gives each node whose volume is on one host a new volume on another host. It goes by the volumes, because a node without a
@@ -31,7 +34,7 @@ final class HostReplacement {
     private final UserKubectl kubectl;
     private final String host;
     private final List<String> obstacles = new ArrayList<>();
-    private final List<String> unreadable = new ArrayList<>();
+    private final Set<String> unreadable = new TreeSet<>();
 
     /** @param kubectl with a namespace, other namespaces are left alone */
     HostReplacement(UserKubectl kubectl, String host) {
@@ -62,6 +65,14 @@ final class HostReplacement {
 
         kubectl.computer().print(kubectl.start("cordon", host).text().strip());
         volumes.forEach(NodeVolume::replace);
+        List<String> left = claimsOn(old).stream()
+                .flatMap(claim -> volumeOf(claim).stream())
+                .map(HostReplacement::name)
+                .toList();
+        if (!left.isEmpty()) {
+            throw new CommandFailure(host + " still has the volumes of " + String.join(", ", left)
+                    + ". Do not remove the host. Check that no new pod can start there, and run this command again");
+        }
         if (!unreadable.isEmpty()) {
             throw new CommandFailure(host + " still has volumes whose claims you may not read: "
                     + String.join(", ", unreadable) + ". Ask their owners before you remove the host");
@@ -126,13 +137,19 @@ final class HostReplacement {
         SpareHosts spare = new SpareHosts(hosts, pods);
         for (NodeVolume volume : volumes) {
             String namespace = volume.before().namespace();
-            String node = namespace + "/" + volume.node();
+            String node = name(volume);
             Optional<Pod> pod = pods.stream()
                     .filter(each -> each.getMetadata().getNamespace().equals(namespace)
                             && each.getMetadata().getName().equals(volume.node())
                             && host.equals(each.getSpec().getNodeName()))
                     .findFirst();
             if (pod.isPresent()) {
+                if (HostFit.ignoresCordon(pod.get().getSpec())) {
+                    obstacles.add(
+                            node + " tolerates a cordoned host, so its new volume could be on " + host + " again.\n"
+                                    + "In its podTemplate, give each toleration a key other than node.kubernetes.io/unschedulable."
+                                    + " That restarts the node, so its host must not be cordoned");
+                }
                 spare.move(pod.get())
                         .ifPresent(why -> obstacles.add("no host can take " + node + ": " + why + ". Add a host"));
             } else if (!volume.wasDeleted()) {
@@ -144,32 +161,38 @@ final class HostReplacement {
 
     /**
      * Only the operator knows whether other nodes can take the shards, and it decides that when a drain is requested. So
-     * this requests one drain in each cluster, and withdraws those whose turn has not come.
+     * this requests the drain of each node, one at a time. In a cluster where a replacement has begun, it cannot decide about
+     * the other nodes. After a refusal, the status of the cluster could still be that of the refused node.
      */
     private void checkRoom(List<NodeVolume> volumes) {
-        Set<String> clusters = new HashSet<>();
-        List<NodeVolume> asked = volumes.stream()
-                .filter(volume -> clusters.add(
-                        volume.before().namespace() + "/" + volume.before().id()))
-                .filter(volume -> !volume.wasDeleted())
-                .toList();
-        asked.forEach(NodeVolume::request);
-        for (NodeVolume volume : asked) {
-            check(() -> volume.awaitStartOfDrain(volume.node() + " keeps its volume."));
+        Set<String> finished = new HashSet<>();
+        for (NodeVolume volume : volumes) {
+            String cluster = volume.before().namespace() + "/" + volume.before().id();
+            if (finished.contains(cluster)) {
+                continue;
+            }
+            if (volume.wasDeleted() || !check(volume::tryDrain) || volume.wasRequested()) {
+                finished.add(cluster);
+            }
         }
-        asked.stream()
-                .filter(volume -> !volume.wasRequested())
-                .filter(volume -> !obstacles.isEmpty() || !volume.equals(volumes.getFirst()))
-                .forEach(NodeVolume::withdraw);
     }
 
-    /** Notes a failure, so that the user gets all of them at once. */
-    private void check(Runnable step) {
+    /** Notes a failure, so that the user gets all of them at once. Returns whether the step has passed. */
+    private boolean check(Runnable step) {
         try {
             step.run();
+            return true;
         } catch (CommandFailure e) {
+            if (AtExit.hasBegun()) {
+                throw e;
+            }
             obstacles.add(e.getMessage());
+            return false;
         }
+    }
+
+    private static String name(NodeVolume volume) {
+        return volume.before().namespace() + "/" + volume.node();
     }
 
     private void stopAtObstacles() {

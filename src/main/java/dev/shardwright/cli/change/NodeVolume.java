@@ -7,6 +7,7 @@ import dev.shardwright.base.kubernetes.Names;
 import dev.shardwright.cli.kubectl.ResourceName;
 import dev.shardwright.cli.kubectl.StoredResource;
 import dev.shardwright.cli.kubectl.UserKubectl;
+import dev.shardwright.cli.terminal.AtExit;
 import dev.shardwright.cli.terminal.CommandFailure;
 import dev.shardwright.cli.terminal.Printable;
 import java.util.Optional;
@@ -51,18 +52,35 @@ record NodeVolume(UserKubectl kubectl, StoredResource before, String node, JsonN
         return isRequested(old);
     }
 
-    void request() {
+    private void request() {
         kubectl.start("annotate", "--overwrite", "pvc", claim(), Labels.REPLACE_VOLUME + "=true")
                 .text();
     }
 
-    void withdraw() {
+    private void withdraw() {
         kubectl.start("annotate", "pvc", claim(), Labels.REPLACE_VOLUME + "-").text();
     }
 
-    /** Waits until the operator has begun the requested drain. It fails if the operator refuses that. */
-    void awaitStartOfDrain(String remains) {
-        follow(now -> now.drained() != null, remains);
+    /** Fails if the operator refuses to drain the node. It leaves no request of its own behind, also after Ctrl-C. */
+    void tryDrain() {
+        String remains = node + " keeps its volume.";
+        Runnable awaitStart = () -> follow(now -> now.drained() != null, remains);
+        if (wasRequested()) {
+            awaitStart.run();
+            return;
+        }
+        AtExit.during(
+                () -> {
+                    try {
+                        request();
+                        awaitStart.run();
+                    } finally {
+                        withdraw();
+                    }
+                },
+                this::withdraw);
+        // The next request must not take this answer for its own.
+        follow(now -> now.drained() == null, remains);
     }
 
     void replace() {

@@ -81,15 +81,71 @@ class ReplaceHostTest {
     @Test
     void aLackOfRoomInTheLastClusterIsSaidBeforeTheFirstMoves() {
         operator(NO_ROOM);
+        first.standIn("kubectl", """
+                [[ $* == *annotate* ]] && echo "${*: -1}" >>'%s'
+                real "$@"
+                """.formatted(folder.resolve("annotated")));
 
         Kubectl refused = replaceHost();
 
+        String request = Labels.REPLACE_VOLUME + "=true";
+        String withdrawal = Labels.REPLACE_VOLUME + "-";
+        assertThat(folder.resolve("annotated")).hasContent(String.join("\n", request, withdrawal, request, withdrawal));
         assertThat(refused.output()).contains("no other node can take it", "why es -n " + second.namespace());
         assertNothingChanged(refused);
     }
 
     @Test
+    void eachNodeOfAClusterIsCheckedBeforeTheFirstMoves() {
+        claim(first, "data-es-node-1", "kubernetes.io/hostname", old);
+        pod(first, "es-node-1");
+        String other = "{node: es-node-1, state: Member}]";
+        String idle = "plan: [{node: es-node-0, state: Member}, " + other + ", conditions: []";
+        first.kubectl("patch", "esc/es", "--subresource=status", "--type=merge", "-p", "status: {" + idle + "}");
+        first.standIn("sleep", """
+                status='%2$s'
+                [[ $(real -n %1$s get pvc data-es-node-0 -o json) == *replace-volume* ]] && status='%3$s'
+                [[ $(real -n %1$s get pvc data-es-node-1 -o json) == *replace-volume* ]] && status='%4$s'
+                [[ $(real -n %1$s get pvc -o json) == *deletionTimestamp* ]] && status='%4$s'
+                real -n %1$s patch esc/es --subresource=status --type=merge -p "status: {$status}"
+                """.formatted(
+                        first.namespace(),
+                        idle,
+                        DRAINED.replaceFirst("]", ", " + other),
+                        NO_ROOM.replaceFirst("]", ", " + other)));
+
+        Kubectl refused = first.run("replace-volume", "--host", old);
+
+        assertThat(refused.output()).contains("es-node-1 keeps its volume");
+        assertNothingChanged(refused);
+        assertThat(first.get("pvc").findValues(Labels.REPLACE_VOLUME)).isEmpty();
+    }
+
+    @Test
+    void aNewVolumeOnTheSameHostIsAFailure() {
+        String volume = "pv-" + first.get("pvc/" + CLAIM).at("/metadata/uid").asText();
+        first.standIn("kubectl", """
+                if [[ $* == *'get pv '* ]]; then
+                    uid=$(real -n %s get pvc %s -o 'jsonpath={.metadata.uid}')
+                    real patch pv %s --type=merge -p "spec: {claimRef: {uid: '$uid'}}" >/dev/null
+                fi
+                real "$@"
+                """.formatted(first.namespace(), CLAIM, volume));
+
+        Kubectl failed = first.run("replace-volume", "--host", old);
+
+        assertThat(failed.output()).contains(old + " still has the volumes of " + first.namespace() + "/es-node-0");
+        assertThat(failed.exitCode()).isOne();
+    }
+
+    @Test
     void allOtherObstaclesAreSaidAtOnce() {
+        first.kubectl(
+                "patch",
+                "pod/es-node-0",
+                "--type=json",
+                "-p",
+                "[{\"op\": \"add\", \"path\": \"/spec/tolerations/-\", \"value\": {\"operator\": \"Exists\"}}]");
         first.kubectl("cordon", spare);
         second.kubectl("delete", "pod", "es-node-0", "--force");
         claim(first, "data-es-node-7", "kubernetes.io/hostname", old);
@@ -98,6 +154,7 @@ class ReplaceHostTest {
 
         assertThat(refused.output())
                 .contains("no host can take " + first.namespace() + "/es-node-0", "is cordoned")
+                .contains(first.namespace() + "/es-node-0 tolerates a cordoned host")
                 .contains(second.namespace() + "/es-node-0 does not run on " + old, "kubectl uncordon " + old)
                 .contains("kubectl delete pvc data-es-node-7 -n " + first.namespace());
         assertNothingChanged(refused);
@@ -188,17 +245,21 @@ class ReplaceHostTest {
         user.withStatus("ElasticCluster", "es", PluginUser.CLUSTER_SPEC, "plan: [{node: es-node-0, state: Member}]");
         claim(user, CLAIM, "kubernetes.io/hostname", old);
         user.create("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: nodes}");
+        pod(user, "es-node-0");
+    }
+
+    private void pod(PluginUser user, String name) {
         user.create("""
                 apiVersion: v1
                 kind: Pod
-                metadata: {name: es-node-0}
+                metadata: {name: %s}
                 spec:
                   nodeName: %s
                   nodeSelector: {pool: %s}
                   tolerations: [{key: pool, operator: Exists}]
                   serviceAccountName: nodes
                   containers: [{name: a, image: a, resources: {limits: {memory: 1Gi}}, readinessProbe: {tcpSocket: {port: 1}}}]
-                """.formatted(old, pool));
+                """.formatted(name, old, pool));
     }
 
     /** Creates a claim, and a volume for the hosts with this label. Returns the UID of the claim. */

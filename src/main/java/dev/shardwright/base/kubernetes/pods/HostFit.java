@@ -49,6 +49,12 @@ public record HostFit(PodSpec wanted, Pod replaced, Function<String, List<Pod>> 
         return Stream.of(labels, affinity, taints, room).flatMap(Function.identity());
     }
 
+    /** Whether the scheduler would put the pod on a host that is cordoned. */
+    public static boolean ignoresCordon(PodSpec pod) {
+        Taint cordon = new Taint("NoSchedule", "node.kubernetes.io/unschedulable", null, null);
+        return UserContainers.each(pod.getTolerations()).anyMatch(toleration -> tolerates(toleration, cordon));
+    }
+
     private static boolean tolerates(Toleration toleration, Taint taint) {
         return (text(toleration.getEffect()).isEmpty() || toleration.getEffect().equals(taint.getEffect()))
                 && (text(toleration.getKey()).isEmpty() || toleration.getKey().equals(taint.getKey()))
