@@ -189,6 +189,36 @@ class ClusterChartTest {
         assertThat(cluster(namespace).get("spec")).isEqualTo(promoted.get("spec"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    @Tag(SuiteShare.FULL)
+    void installingAgainNeverIgnoresAChangedValue(int version) throws IOException {
+        String namespace = server.newNamespace();
+        List<String> install = List.of("upgrade", "--install", "a", CHART, "-n", namespace);
+        String standby = "cluster: {restoreFrom: {follow: true}}";
+        succeeded(helm(version, install, standby));
+        succeeded(server.helm(version, folder, "uninstall", "a", "-n", namespace));
+
+        if (version == 3) {
+            for (String other : List.of("{}", "cluster: {version: 9.5.4, restoreFrom: {follow: true}}")) {
+                assertThat(helm(version, install, other).output()).contains("ElasticCluster search exists");
+            }
+            assertThat(helm(version, install, standby, "repository: {s3: {bucket: other}}")
+                            .output())
+                    .contains("SnapshotRepository search exists");
+            succeeded(helm(version, install, standby));
+
+            succeeded(server.helm(version, folder, "uninstall", "a", "-n", namespace));
+            String advice = helm(version, install).output().replaceAll("(?s).*\n  kubectl (patch [^\n]*)'.*", "$1");
+            List<String> arguments = new ArrayList<>(List.of(advice.split(" ", 8)));
+            arguments.add(arguments.removeLast().substring(1));
+            succeeded(server.kubectl(arguments.toArray(String[]::new)));
+        }
+        succeeded(helm(version, install));
+
+        assertThat(cluster(namespace).at("/spec/restoreFrom").has("follow")).isFalse();
+    }
+
     /** The page says why preview is needed. */
     @Test
     @Tag(SuiteShare.FULL)
