@@ -112,11 +112,11 @@ class LeaveForEckTest {
 
     private static Elastic eck(TestNamespace namespace) {
         return Elastic.of(
-                () -> namespace.pod("search-es-node-0").stream().toList(),
+                () -> namespace.pod("search-eck-es-node-0").stream().toList(),
                 () -> new PodHttp(
                         namespace,
                         "elastic",
-                        namespace.secret("search-es-elastic-user", "elastic"),
-                        namespace.secret("search-es-http-certs-public", "ca.crt")));
+                        namespace.secret("search-eck-es-elastic-user", "elastic"),
+                        namespace.secret("search-eck-es-http-certs-public", "ca.crt")));
     }
 }
