@@ -43,6 +43,19 @@ spec:
             # "true" writes each line of the log as a JSON object: docs/monitoring.md
             - name: JSON_LOGS
               value: "false"
+            # From deploy/secure-metrics. With envFrom, whoever may write a ConfigMap could set any variable.
+            - name: METRICS_AUTHORIZATION
+              valueFrom:
+                configMapKeyRef: {name: shardwright-metrics, key: METRICS_AUTHORIZATION, optional: true}
+            - name: QUARKUS_HTTP_SSL_CERTIFICATE_FILES
+              valueFrom:
+                configMapKeyRef: {name: shardwright-metrics, key: QUARKUS_HTTP_SSL_CERTIFICATE_FILES, optional: true}
+            - name: QUARKUS_HTTP_SSL_CERTIFICATE_KEY_FILES
+              valueFrom:
+                configMapKeyRef: {name: shardwright-metrics, key: QUARKUS_HTTP_SSL_CERTIFICATE_KEY_FILES, optional: true}
+            - name: QUARKUS_HTTP_SSL_CERTIFICATE_RELOAD_PERIOD
+              valueFrom:
+                configMapKeyRef: {name: shardwright-metrics, key: QUARKUS_HTTP_SSL_CERTIFICATE_RELOAD_PERIOD, optional: true}
           ports:
             - name: http
               containerPort: 8080
@@ -80,6 +93,11 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: metrics-tls
+              mountPath: /etc/metrics-tls
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: metrics-tls
+          secret: {secretName: shardwright-metrics-tls, optional: true}

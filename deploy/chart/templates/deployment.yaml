@@ -22,11 +22,13 @@
 {{- $_ := set $container "resources" (mergeOverwrite $container.resources $values.resources) }}
 {{- $_ := set $container "securityContext" (mergeOverwrite $container.securityContext $values.securityContext) }}
 {{- with $secret := ($values.metrics.tls).secretName }}
-{{- range $.Files.Get "deploy/secure-metrics/component/deployment-patch.yaml" | fromYamlArray }}
-{{- with .value.secret }}{{ $_ := set . "secretName" $secret }}{{ end }}
-{{- $owner := ternary $container $pod (contains "/containers/" .path) }}
-{{- $list := base (dir .path) }}
-{{- $_ := set $owner $list (append (index $owner $list) .value) }}
+{{- /* The values are in the pod and not in a ConfigMap, so that the operator restarts with them. */}}
+{{- $settings := ($.Files.Get "deploy/secure-metrics/settings.yaml" | fromYaml).data }}
+{{- range $container.env }}
+{{- if hasKey $settings .name }}{{ $_ := set (unset . "valueFrom") "value" (index $settings .name) }}{{ end }}
+{{- end }}
+{{- range $pod.volumes }}
+{{- if .secret }}{{ $_ := set . "secret" (dict "secretName" $secret) }}{{ end }}
 {{- end }}
 {{- end }}
 {{- $replaced := list }}

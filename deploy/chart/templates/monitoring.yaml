@@ -9,7 +9,8 @@
 {{- if $tls.secretName }}
 {{- range .spec.podMetricsEndpoints }}
 {{- $authority := dict "secret" (dict "name" $tls.secretName "key" "ca.crt") }}
-{{- $_ := set . "port" "https" }}
+{{- $port := dict "action" "replace" "sourceLabels" (list "__address__") "regex" "(.+):8080" "replacement" "${1}:8443" "targetLabel" "__address__" }}
+{{- $_ := set . "relabelings" (append .relabelings $port) }}
 {{- $_ := set . "scheme" "https" }}
 {{- $_ := set . "authorization" (dict "credentials" (dict "name" "shardwright-metrics-reader" "key" "token")) }}
 {{- $_ := set . "tlsConfig" (dict "serverName" (default "shardwright-operator" $tls.serverName) "ca" $authority) }}

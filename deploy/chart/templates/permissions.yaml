@@ -25,7 +25,7 @@
 {{- include "shardwright.roles" (dict "chart" $ "file" "adopt-orphans/cluster-role.yaml") }}
 {{- end }}
 {{- if (.Values.metrics.tls).secretName }}
-{{- include "shardwright.roles" (dict "chart" $ "file" "secure-metrics/component/cluster-role.yaml" "nodes" true) }}
+{{- include "shardwright.roles" (dict "chart" $ "file" "secure-metrics/cluster-role.yaml" "nodes" true) }}
 {{- end }}
 {{- if .Values.permissions.secureSettingsReload }}
 {{- include "shardwright.roles" (dict "chart" $ "file" "secure-settings-reload/component/cluster-role.yaml") }}

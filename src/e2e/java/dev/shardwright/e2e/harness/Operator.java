@@ -1,6 +1,5 @@
 package dev.shardwright.e2e.harness;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.shardwright.e2e.harness.run.Disturbance;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,8 +13,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -217,15 +214,12 @@ public final class Operator {
         return awaitReady();
     }
 
-    /** Applies a JSON patch of deploy/, which is written in YAML, and waits until the pods from before are gone. */
-    public synchronized Operator patched(Path file) throws IOException {
+    /** Replaces the pods as {@code kubectl rollout restart} does, and waits until those from before are gone. */
+    public synchronized Operator restarted() {
         Disturbance.OPERATOR.begin();
         List<String> before = allPods().stream().map(Pods::name).toList();
-        deployment()
-                .patch(
-                        PatchContext.of(PatchType.JSON),
-                        new YAMLMapper().readTree(file.toFile()).toString());
-        Waiting.until("the operator with " + file, START, () -> allPods().size() + " pods", () -> allPods().stream()
+        patch(Map.of("template", Map.of("metadata", Map.of("annotations", Map.of("replaces", before.toString())))));
+        Waiting.until("the restarted operator", START, () -> allPods().size() + " pods", () -> allPods().stream()
                 .noneMatch(pod -> before.contains(Pods.name(pod))));
         return awaitReady();
     }

@@ -23,6 +23,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The operator with the patch and the permission of deploy/secure-metrics. */
+/** The operator with the settings and the permission of deploy/secure-metrics. */
 @EndToEnd
 @OwnOperator
 @Disturbs(Disturbance.OPERATOR)
@@ -54,12 +55,14 @@ class MetricsAuthorizationTest {
         operator = own;
         TestNamespace namespace = namespaces.open("metrics");
         home = new TestNamespace(namespace.client(), operator.namespace());
-        new Permissions(operator, namespace).grantEverywhere("secure-metrics/component");
+        new Permissions(operator, namespace).grantEverywhere("secure-metrics");
         String reader = token(namespace, "reader");
         String other = token(namespace, "other");
         new Permissions(operator, namespace).grantTo("reader", "secure-metrics/monitoring/reader.yaml");
         issueFromNewAuthority();
-        operator.patched(Path.of("deploy/secure-metrics/component/deployment-patch.yaml"));
+        home.apply(Files.readString(Path.of("deploy/secure-metrics/settings.yaml"))
+                .replace("shardwright-system", home.name()));
+        operator.restarted();
         String pod = pod();
 
         assertThat(get("https", "/metrics", reader).statusCode()).isEqualTo(200);

@@ -38,7 +38,7 @@ public class MetricsAccess {
     static final int MOST_REVIEWS = 8;
 
     private enum Refusal {
-        PLAIN(HTTP_FORBIDDEN, "the metrics need TLS: use the port https of this pod"),
+        PLAIN(HTTP_FORBIDDEN, "the metrics need TLS: use port 8443 of this pod"),
         NO_LOGIN(HTTP_UNAUTHORIZED, "send a valid token of Kubernetes in the header Authorization: Bearer"),
         NO_RIGHT(HTTP_FORBIDDEN, "the user needs a ClusterRole with the verb get and the nonResourceURL /metrics"),
         BUSY(HTTP_UNAVAILABLE, "too many tokens are being reviewed: try again"),

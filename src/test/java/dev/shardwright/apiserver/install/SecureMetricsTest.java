@@ -28,10 +28,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The metrics with TLS and authorization: the reviews of a real API server, and the manifests. */
 class SecureMetricsTest {
@@ -109,8 +113,9 @@ class SecureMetricsTest {
     @Test
     void chartInstallsTheSameAsKustomize() throws IOException {
         List<JsonNode> expected = new ArrayList<>();
-        for (String manifests : List.of("deploy/secure-metrics", "deploy/secure-metrics/monitoring")) {
-            expected.addAll(objects(succeed(server.kubectl("kustomize", manifests))));
+        for (String manifests :
+                List.of("deploy/manifests", "deploy/secure-metrics", "deploy/secure-metrics/monitoring")) {
+            expected.addAll(kustomized(manifests));
         }
         expected.removeIf(object -> object.get("kind").asText().equals("Namespace"));
         List<JsonNode> actual = objects(succeed(server.helm(
@@ -121,8 +126,62 @@ class SecureMetricsTest {
                 TLS,
                 "--set=metrics.podMonitor.enabled=true,metrics.prometheusRule.enabled=true,metrics.dashboards.enabled=true",
                 "--namespace=shardwright-system")));
-        assertThat(actual.stream().filter(object -> !expected.contains(object))).isEmpty();
-        assertThat(actual).hasSameSizeAs(expected);
+        // The chart has the settings in the Deployment, and needs no ConfigMap for them.
+        assertThat(actual.stream().filter(object -> !expected.contains(object)))
+                .containsExactly(only("Deployment", actual));
+        assertThat(variables(actual, List.of())).isEqualTo(variables(expected, expected));
+        assertThat(only("Deployment", actual).findValuesAsText("secretName"))
+                .containsExactly("shardwright-metrics-tls");
+        assertThat(actual).hasSize(expected.size() - 1);
+    }
+
+    /** A folder with the Deployment replaces it as a whole, so the protection must be in other objects. */
+    @ParameterizedTest
+    @CsvSource({
+        "manifests, secure-metrics",
+        "secure-settings-reload, secure-metrics",
+        "namespace-list, secure-metrics",
+        "namespaced, namespaced/secure-metrics"
+    })
+    void protectionHoldsWithEachInstallation(String installation, String protection) throws IOException {
+        List<JsonNode> installed = kustomized("deploy/" + installation);
+        List<JsonNode> added = kustomized("deploy/" + protection);
+
+        assertThat(added).noneMatch(object -> isA("Deployment", object));
+        assertThat(only("ConfigMap", added).at("/metadata/namespace"))
+                .isEqualTo(only("Deployment", installed).at("/metadata/namespace"));
+        assertThat(variables(installed, added)).containsEntry("METRICS_AUTHORIZATION", "true");
+        assertThat(variables(installed, List.of())).doesNotContainKey("METRICS_AUTHORIZATION");
+    }
+
+    /** The variables of the operator that have a text, as the kubelet sets them. */
+    private static Map<String, String> variables(List<JsonNode> installed, List<JsonNode> added) {
+        Map<String, String> variables = new TreeMap<>();
+        for (JsonNode variable : only("Deployment", installed).at("/spec/template/spec/containers/0/env")) {
+            JsonNode source = variable.at("/valueFrom/configMapKeyRef");
+            JsonNode value = added.stream()
+                    .filter(object -> isA("ConfigMap", object)
+                            && object.at("/metadata/name").equals(source.path("name")))
+                    .map(map -> map.path("data").path(source.path("key").asText()))
+                    .findFirst()
+                    .orElse(variable.path("value"));
+            if (value.isTextual()) {
+                variables.put(variable.get("name").asText(), value.asText());
+            }
+        }
+        return variables;
+    }
+
+    private List<JsonNode> kustomized(String manifests) throws IOException {
+        return objects(succeed(server.kubectl("kustomize", manifests)));
+    }
+
+    private static JsonNode only(String kind, List<JsonNode> objects) {
+        return objects.stream().filter(object -> isA(kind, object)).findFirst().orElseThrow();
+    }
+
+    private static boolean isA(String kind, JsonNode object) {
+        return object.get("kind").asText().equals(kind);
     }
 
     private record Ports(String plain, String tls) {}
