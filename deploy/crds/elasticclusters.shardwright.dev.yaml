@@ -1395,10 +1395,10 @@ spec:
                           description: "Secret with your own certificate, which all\
                             \ nodes share: tls.crt, tls.key, and its issuer in tls.crt\
                             \ or ca.crt. It needs the usages digital signature, server\
-                            \ auth and client auth. Whoever has such a certificate\
-                            \ from the same issuer can join the cluster. Setting,\
-                            \ renewing or removing it restarts no node. Default: the\
-                            \ operator issues one."
+                            \ auth and client auth. Whoever has any certificate from\
+                            \ the same issuer, or from an authority below it, can\
+                            \ join the cluster. Setting, renewing or removing it restarts\
+                            \ no node. Default: the operator issues one."
                           maxLength: 253
                           minLength: 1
                           type: string
