@@ -58,7 +58,8 @@ record NodeVolume(UserKubectl kubectl, StoredResource before, String node, JsonN
     }
 
     private void withdraw() {
-        kubectl.start("annotate", "pvc", claim(), Labels.REPLACE_VOLUME + "-").text();
+        kubectl.start("annotate", "pvc", claim(), Labels.REPLACE_VOLUME.concat("-"))
+                .text();
     }
 
     /** Fails if the operator refuses to drain the node. It leaves no request of its own behind, also after Ctrl-C. */
