@@ -31,7 +31,6 @@ import dev.shardwright.migration.plan.TargetRequest;
 import dev.shardwright.migration.plan.check.ClusterNames;
 import dev.shardwright.migration.snapshots.CopyRound;
 import dev.shardwright.snapshot.restore.IlmResumption;
-import dev.shardwright.snapshot.restore.RestoredIndices;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmChange;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmFacts;
 import dev.shardwright.snapshot.restore.plan.lifecycle.IlmResumptionRule;
@@ -143,11 +142,14 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
             return lacking(pending, policies);
         }
         Set<String> copies = Set.copyOf(wanted.keySet());
-        List<IndexDetails> found = new RestoredIndices(clusters.target()).read(copies);
+        // ILM gives its result the policy last, so the result of a copy may not be among the pending indices.
+        List<IndexDetails> found =
+                clusters.target().require(DataApi::listIndices).readable();
         Set<String> unmanaged = new HashSet<>(copies);
         unmanaged.removeAll(ManagedBy.of(found).keySet());
         resume(copies, unmanaged, policies, copiedAt);
         Set<String> withheld = IlmResumptionRule.withUnfinishedCopy(found);
+        withheld.retainAll(copies);
         wanted.keySet().removeAll(withheld);
         set(wanted, WAY_OUT);
         resume(copies, wanted.keySet(), policies, copiedAt);
@@ -157,7 +159,8 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
     }
 
     /**
-     * Gives the indices of a Migration without a cutover their policies.
+     * Lets ILM go on with the indices of a Migration without a cutover. They were restored with their policies, so only one
+     * whose state was being removed when the operator stopped can lack its policy.
      *
      * @return the end of the message of the result
      */
@@ -220,7 +223,7 @@ record TargetPolicies(Migration migration, MigrationReferences references, Migra
             return Map.of();
         }
         IlmFacts.After after = new IlmFacts.After.Migration(
-                time, ClusterNames.of(all, List.of()).indices());
+                time, ClusterNames.of(all, List.of()).indices(), copies);
         IlmResumptionRule rule = new IlmResumptionRule(ilm.read(after, all.readable(), states));
         Map<String, List<IlmChange>> changes = rule.changes();
         changes.keySet().retainAll(due);

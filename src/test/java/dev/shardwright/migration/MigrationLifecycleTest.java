@@ -164,10 +164,33 @@ class MigrationLifecycleTest {
         assertThat(migration.target.indices.get("day-2").policyState).isEmpty();
     }
 
+    /** ILM gives the shrunk index a state only when its shards have started. */
     @Test
-    void anIndexBesideItsDownsampledCopyGetsNoPolicy() {
+    void aShrinkGoesOnWithACopiedResultThatHasNoStateYet() {
+        ControlledMigration migration = new ControlledMigration(PROCEED);
+        migration.addIndex("shrink-ob6j-orders");
+        migration.source.indices.get("orders").policyState = Optional.of(new PolicyState(
+                Optional.empty(),
+                "shrink",
+                "shrunk-shards-allocated",
+                Optional.of(Instant.EPOCH),
+                Optional.empty(),
+                "warm",
+                Optional.empty(),
+                Optional.of("shrink-ob6j-orders")));
+
+        assertThat(migration.run(LONG).result()).isEqualTo("True Switched");
+        assertThat(moves(migration.target)).containsExactly("moves orders to shrunk-shards-allocated of shrink");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIndexBesideItsDownsampledCopyGetsNoPolicy(boolean hasCopyPolicy) {
         ControlledMigration migration = new ControlledMigration(PROCEED);
         migration.addIndex("downsample-1h-orders");
+        if (!hasCopyPolicy) {
+            migration.source.indices.get("downsample-1h-orders").settings.remove(Application.POLICY);
+        }
         migration.source.indices.get("downsample-1h-orders").settings.put("index.downsample.source.name", "orders");
         migration.source.indices.get("orders").policyState = at("downsample", "delete");
 

@@ -7,23 +7,19 @@ import dev.shardwright.base.elasticsearch.cluster.IndexShards;
 import dev.shardwright.base.elasticsearch.cluster.ShardCopy;
 import dev.shardwright.base.elasticsearch.data.DataApi;
 import dev.shardwright.base.elasticsearch.index.IndexDetails;
-import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.snapshot.NewRestore;
 import dev.shardwright.base.kubernetes.Message;
 import dev.shardwright.base.util.ShortList;
 import dev.shardwright.snapshot.restore.plan.RestoreProgress;
 import dev.shardwright.snapshot.restore.plan.RestoreStatusFactory.ResultText;
 import dev.shardwright.snapshot.restore.plan.lifecycle.KeptPolicyRule;
-import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import dev.shardwright.snapshot.restore.plan.preflight.PreflightCheck;
 import dev.shardwright.snapshot.restore.plan.record.AliasPlan;
 import dev.shardwright.snapshot.restore.plan.record.ClusterTuning;
-import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,28 +51,16 @@ public class PlainRestore extends RestoreWorkflow {
                         : first));
     }
 
-    /** Records the policies that the indices get at the end, or refuses if ILM could delete an index meanwhile. */
     private PreflightCheck.Result withKeptPolicies(PreflightCheck.Result checked) {
-        if (!checked.hasPassed() || !at.spec().keepsPolicies()) {
+        if (!checked.hasPassed()) {
             return checked;
         }
-        RestoreRecord record = checked.record();
-        Optional<Map<String, ManagedBy>> later = KeptPolicyRule.setLater(at.spec(), record.targets(), at.counts());
-        if (later.isPresent()) {
-            return checked.with(record.withPolicies(later.get()));
-        }
-        List<String> results = KeptPolicyRule.wronglyTrusted(
-                record.targets().keySet(), checked.facts().indices().stream().map(IndexDetails::name));
-        if (results.isEmpty()) {
-            return checked;
-        }
-        Obstacle obstacle = new Obstacle(
-                        RestoreReason.IndexConflict,
-                        "ILM has made " + ShortList.of(results)
-                                + " from indices of this restore, and could delete one of them while it runs")
-                .specAdvice(
-                        ": set spec.lifecyclePolicies to Remove. The result then has the command that resumes them");
-        return checked.with(List.of(at.terms().advising(obstacle)));
+        return KeptPolicyRule.obstacle(
+                        at.spec(),
+                        checked.record().targets().keySet(),
+                        checked.facts().indices().stream().map(IndexDetails::name))
+                .map(obstacle -> checked.with(List.of(at.terms().advising(obstacle))))
+                .orElse(checked);
     }
 
     /**
@@ -105,9 +89,6 @@ public class PlainRestore extends RestoreWorkflow {
                 && !record.coverage().guessed();
         NewRestore request = NewRestore.of(at.spec(), namesMembers ? record.namesWithMembers() : record.names())
                 .without(RestoredIndices.blocksToOmit(record));
-        if (at.spec().keepsPolicies() && !record.coverage().policies().isEmpty()) {
-            request = request.without(Set.of(PolicyState.POLICY));
-        }
         return record.aliases().map(AliasPlan::requested).orElse(true) ? request : request.withoutAliases();
     }
 

@@ -13,7 +13,6 @@ import dev.shardwright.snapshot.restore.plan.lifecycle.LifecycleReport;
 import dev.shardwright.snapshot.restore.plan.lifecycle.Rollovers;
 import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
 import dev.shardwright.snapshot.restore.plan.record.RestoreRecord;
-import dev.shardwright.snapshot.restore.plan.record.SettingsChange;
 import dev.shardwright.snapshot.verification.Counts;
 import dev.shardwright.snapshot.verification.IndexCount;
 import java.time.Instant;
@@ -41,13 +40,7 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         for (String name : asked) {
             known.getOrDefault(name, Optional.ofNullable(states.get(name)).flatMap(PolicyState::policy))
                     .ifPresent(policy -> managed.put(
-                            name,
-                            new ManagedBy(
-                                    policy,
-                                    Optional.ofNullable(
-                                                    record.coverage().policies().get(name))
-                                            .map(ManagedBy::settings)
-                                            .orElse(Map.of()))));
+                            name, record.coverage().policies().getOrDefault(name, new ManagedBy(policy, Map.of()))));
         }
         if (managed.isEmpty()) {
             return managed;
@@ -55,16 +48,19 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
         Instant start = Timestamps.parse(at.restore().getStatus().startedAt()).orElseThrow();
         IlmFacts.After after =
                 new IlmFacts.After.Restore(start, Map.copyOf(managed), at.spec().keepsPolicies());
-        List<IndexDetails> indices = new RestoredIndices(at.cluster()).read(managed.keySet());
+        // ILM gives its result the policy last, so an index without one can be such a result.
+        List<IndexDetails> indices = new RestoredIndices(at.cluster())
+                .read(restored.stream().map(IndexDetails::name).toList());
         IlmFacts facts = new IlmResumption(at.cluster())
                 .read(after, indices.stream().filter(record::hasMade).toList(), states);
         Set<String> withState = new HashSet<>(states.keySet());
         withState.removeAll(change(facts));
         for (String index : IlmResumptionRule.withUnfinishedCopy(facts.indices())) {
-            report.unfinishedCopy(index);
-            managed.remove(index);
+            if (managed.remove(index) != null) {
+                report.unfinishedCopy(index);
+            }
         }
-        reportWhatIsLeft(facts, managed, withState);
+        reportWhatIsLeft(facts, managed.keySet(), withState);
         Optional<Set<String>> existing = at.cluster().ask(DataApi::lifecyclePolicies);
         managed.values().stream()
                 .map(ManagedBy::policy)
@@ -94,7 +90,7 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
             if (!at.spec().keepsPolicies() && present.isPresent()) {
                 known.put(index.name(), Optional.empty()); // A user has given it a policy already.
             } else if (at.spec().keepsPolicies()
-                    && (present.isPresent() || !record.coverage().policies().containsKey(index.name()))) {
+                    && !record.coverage().policies().containsKey(index.name())) {
                 known.put(index.name(), present);
             }
         }
@@ -119,23 +115,19 @@ record RestoredPolicies(RestoreRun at, RestoreRecord record, LifecycleReport rep
     }
 
     /** Names what only a user can correct: the results of an action that begins again, and aliases that do not roll over. */
-    private void reportWhatIsLeft(IlmFacts facts, Map<String, ManagedBy> managed, Set<String> withState) {
+    private void reportWhatIsLeft(IlmFacts facts, Set<String> managed, Set<String> withState) {
         Rollovers rollovers = new Rollovers(facts);
-        for (IndexDetails index : new RestoredIndices(at.cluster()).read(managed.keySet())) {
+        for (IndexDetails index : new RestoredIndices(at.cluster()).read(managed)) {
             String name = index.name();
-            if (at.spec().keepsPolicies() && ManagedBy.policyOf(index).isEmpty()) {
-                report.unmanaged(index, Optional.of(managed.get(name).policy()), SettingsChange.isBlocked(index));
-            }
             if (IlmNames.earlier(name, false).stream()
-                    .anyMatch(source -> managed.containsKey(source) && !withState.contains(source))) {
+                    .anyMatch(source -> managed.contains(source) && !withState.contains(source))) {
                 report.unfinishedResult(name);
             } else if (!withState.contains(name) && IlmResumptionRule.isDownsampledTwice(index)) {
                 report.downsampledTwice(name);
             }
-            Optional<String> alias = rollovers
-                    .awaitedAlias(index)
-                    .filter(any -> !withState.contains(name)
-                            || facts.states().get(name).isAtRollover());
+            boolean isRolloverAhead =
+                    !withState.contains(name) || facts.states().get(name).isAtRollover();
+            Optional<String> alias = isRolloverAhead ? rollovers.awaitedAlias(index) : Optional.empty();
             if (alias.isPresent() && !at.spec().keepsPolicies()) {
                 report.aliasStands(alias.get());
             } else if (alias.isPresent() && rollovers.writer(alias.get()).isEmpty()) {

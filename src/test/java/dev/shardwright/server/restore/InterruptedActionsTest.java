@@ -138,7 +138,8 @@ class InterruptedActionsTest {
         site.until("the end of the shrink", () -> !indices().contains("day"));
         awaitEnd("day");
 
-        restoreByResource("indices: [day]\nrename: {pattern: day, replacement: earlier}");
+        restoreByResource("indices: [day]\nrename: {pattern: day, replacement: earlier}\nlifecyclePolicies: Remove");
+        api.send("PUT", "/earlier/_settings", "{\"index.lifecycle.name\": \"day\"}");
         site.until("the end of the shrink", () -> !indices().contains("earlier"));
         awaitEnd("earlier");
         assertThat(api.count(result)).isEqualTo(DOCUMENTS);
@@ -154,14 +155,20 @@ class InterruptedActionsTest {
     }
 
     @Test
-    @DisplayName("ILM does not replace an index that is being restored by the live shrunk index")
+    @DisplayName("Keep is refused beside the live shrunk index, by which ILM would replace the restored one")
     void renamedAtAStepThatIlmEndsByItself() {
         String result = saveShrinkWithResult("shrunk-shards-allocated");
         startIlm();
         site.until("the end of the shrink", () -> !indices().contains("day"));
         awaitEnd("day");
 
-        restoreByResource("indices: [day]\nrename: {pattern: day, replacement: earlier}");
+        String renamed = "indices: [day]\nrename: {pattern: day, replacement: earlier}\nlifecyclePolicies: ";
+        site.apply("Restore", "kept", "snapshotRef: {name: all}\n" + renamed + "Keep");
+        site.await(Restore.class, "kept", "Succeeded", "False", "IndexConflict");
+        assertThat(indices()).containsExactly(result);
+
+        restoreByResource(renamed + "Remove");
+        api.send("PUT", "/earlier/_settings", "{\"index.lifecycle.name\": \"day\"}");
 
         site.until("the end of the shrink", () -> !indices().contains("earlier"));
         assertThat(indices()).hasSize(2).contains(result);
@@ -298,7 +305,7 @@ class InterruptedActionsTest {
             startIlm();
         }
         if (after == After.RESTORE) {
-            return restoreByResource("");
+            return restoreByResource("lifecyclePolicies: Keep");
         }
         restoreByRequest("\"ignore_index_settings\": [\"index.routing.allocation.require._id\"]");
         try (ConnectionPool pool = new ConnectionPool(InstantSource.system())) {
@@ -307,7 +314,7 @@ class InterruptedActionsTest {
             IlmResumption ilm = new IlmResumption(cluster);
             IlmFacts.After facts = after == After.RECOVERY
                     ? new IlmFacts.After.Recovery(Instant.MAX, Map.of(), Set.of())
-                    : new IlmFacts.After.Migration(Instant.now(), indices());
+                    : new IlmFacts.After.Migration(Instant.now(), indices(), indices());
             // As in a Migration, a move is tried again if ILM has changed the step meanwhile.
             site.until("the changes", () -> {
                 var states = cluster.require(client -> client.policyStates(List.copyOf(indices())));
@@ -321,7 +328,7 @@ class InterruptedActionsTest {
     }
 
     private String restoreByResource(String more) {
-        site.apply("Restore", "back", "snapshotRef: {name: all}\nlifecyclePolicies: Keep\n" + more);
+        site.apply("Restore", "back", "snapshotRef: {name: all}\n" + more);
         // ILM can replace an index at any time, so the witness could not count it.
         site.until("the Restore", () -> site.get(Restore.class, "back").hasFinished());
         var result = site.condition(Restore.class, "back", "Succeeded").orElseThrow();

@@ -370,15 +370,53 @@ class RestoredLifecyclesTest {
         "downsample, wait-for-index-color",
         "complete, complete"
     })
-    void aKeptPolicyIsSetOnlyAtTheEnd(String action, String step) {
+    void aKeptPolicyIsThereFromTheStart(String action, String step) {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
         managed(world, "day", action, step);
         world.countStored();
-        world.operator.before("count", () -> assertThat(settings(world, "day")).doesNotContainKey(POLICY));
+        world.operator.before("count", () -> assertThat(settings(world, "day")).containsEntry(POLICY, LOGS));
 
         world.endsWith("Verified");
 
         assertThat(settings(world, "day")).containsEntry(POLICY, LOGS);
+    }
+
+    /** The lifecycle of a data stream deletes its old members that have no policy. */
+    @Test
+    void keepLeavesNoMemberToTheLifecycleOfItsStream() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, OLD, "complete", "complete");
+        managed(world, WRITE, "rollover", "check-rollover-ready");
+        world.stored().streams.add(new DataStreamInfo("logs", List.of(OLD, WRITE), List.of(), false, false, true));
+        world.cluster.streamTemplates.put("logs", Map.of(POLICY, LOGS));
+        world.countStored();
+        world.operator.before("count", () -> assertThat(settings(world, OLD)).containsEntry(POLICY, LOGS));
+
+        world.endsWith("Verified");
+    }
+
+    @Test
+    void aReadOnlyIndexKeepsItsPolicy() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", "complete", "complete").settings.put("index.blocks.read_only", "true");
+        world.countStored();
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, "day")).containsEntry(POLICY, LOGS);
+    }
+
+    @Test
+    void anIndexKeepsThePolicyThatItGotAfterTheCounts() {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP);
+        managed(world, "day", "complete", "complete");
+        FakeIndex late = world.store("late", 2);
+        world.countStored();
+        late.settings.put(POLICY, LOGS);
+
+        world.endsWith("Verified");
+
+        assertThat(settings(world, "late")).containsEntry(POLICY, LOGS);
     }
 
     @ParameterizedTest
@@ -401,6 +439,7 @@ class RestoredLifecyclesTest {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP, "ignoreIndexSettings: ['index.lifecycle.*']");
         managed(world, "day", "complete", "complete");
         world.countStored();
+        world.cluster.add(new FakeIndex("shrink-ob6j-day", "live", 1, Map.of()));
 
         world.endsWith("Verified");
 
@@ -415,7 +454,7 @@ class RestoredLifecyclesTest {
         "shrink-ob6j-day, false, false",
         "shrink-ob6j-night, true, false"
     })
-    void unknownPoliciesAreNotKeptBesideWhatIlmWouldTrust(String other, boolean isLive, boolean isRefused) {
+    void policiesAreNotKeptBesideWhatIlmWouldTrust(String other, boolean isLive, boolean isRefused) {
         RestoreWorld world = new RestoreWorld(new CheckedCluster(), KEEP, "verification: None");
         managed(world, "day", "complete", "complete");
         if (isLive) {
@@ -423,7 +462,7 @@ class RestoredLifecyclesTest {
         } else {
             world.store(other, 1);
         }
-        world.counts = Optional.empty();
+        world.countStored();
 
         world.stopAfter(600);
         world.restore();
@@ -434,11 +473,14 @@ class RestoredLifecyclesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Keep, delete", "Keep, rollup", "Keep, check-not-write-index", "Remove, delete"})
-    void anIndexBesideItsDownsampledCopyGetsNoPolicy(String policies, String step) {
-        RestoreWorld world = new RestoreWorld(new CheckedCluster(), "lifecyclePolicies: " + policies);
+    @CsvSource({"true, delete", "false, delete", "false, rollup", "false, check-not-write-index"})
+    void anIndexBesideItsDownsampledCopyGetsNoPolicy(boolean hasCopyPolicy, String step) {
+        RestoreWorld world = new RestoreWorld(new CheckedCluster());
         managed(world, "day", "downsample", step);
-        managed(world, "downsample-1h-day", "complete", "complete").settings.put("index.downsample.source.name", "day");
+        FakeIndex copy = hasCopyPolicy
+                ? managed(world, "downsample-1h-day", "complete", "complete")
+                : world.store("downsample-1h-day", 2);
+        copy.settings.put("index.downsample.source.name", "day");
         world.countStored();
 
         assertThat(world.endsWith("Verified"))

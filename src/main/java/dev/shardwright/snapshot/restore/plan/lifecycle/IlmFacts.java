@@ -44,8 +44,9 @@ public record IlmFacts(
          * afterwards.
          *
          * @param existing all indices of the target, also those that cannot be read
+         * @param copies those that the Migration has made, and that have or get a policy
          */
-        record Migration(Instant time, Set<String> existing) implements After {}
+        record Migration(Instant time, Set<String> existing, Set<String> copies) implements After {}
 
         /**
          * The whole cluster is restored with its policies, and ILM is stopped.

@@ -233,7 +233,7 @@ public final class IlmResumptionRule {
         boolean hasPolicy = ManagedBy.policyOf(index).isPresent();
         boolean isResultNoCopy = action.namesResult()
                 && hasResult
-                && state.result().flatMap(this::state).isEmpty();
+                && state.result().filter(migration.copies()::contains).isEmpty();
         if (namesUnknownSnapshot(index, state) || withheld.contains(index.name()) || (!hasPolicy && isResultNoCopy)) {
             changes.addAll(forgetState(index));
             return changes;

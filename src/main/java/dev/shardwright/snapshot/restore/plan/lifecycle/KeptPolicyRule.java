@@ -1,56 +1,54 @@
 package dev.shardwright.snapshot.restore.plan.lifecycle;
 
+import dev.shardwright.api.snapshot.RestoreReason;
 import dev.shardwright.api.snapshot.RestoreSpec;
 import dev.shardwright.base.elasticsearch.Wildcards;
 import dev.shardwright.base.elasticsearch.index.PolicyState;
 import dev.shardwright.base.elasticsearch.selection.IlmNames;
-import dev.shardwright.snapshot.restore.plan.record.ManagedBy;
-import dev.shardwright.snapshot.verification.Counts;
-import dev.shardwright.snapshot.verification.IndexCount;
-import dev.shardwright.snapshot.verification.IndexOrigin;
+import dev.shardwright.base.kubernetes.Message;
+import dev.shardwright.base.util.ShortList;
+import dev.shardwright.snapshot.restore.plan.preflight.Obstacle;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Keeps ILM away from indices that are being restored with {@code lifecyclePolicies: Keep}. For example, {@code day} is
- * saved while it is shrunk, and restored as {@code earlier}. ILM would take the live {@code shrink-ob6j-day} for its
- * result, and delete one of the two.
+ * Refuses {@code lifecyclePolicies: Keep} if ILM could trust a wrong result. It acts on a saved step while the index is
+ * restored. For example, {@code day} is saved while it is shrunk, and restored as {@code earlier}. ILM would take the
+ * live {@code shrink-ob6j-day} for its result, and delete one of the two.
  */
 public final class KeptPolicyRule {
     private KeptPolicyRule() {}
 
     /**
-     * The policies that are left out of the request and set at the end, by the new name of the index. Empty if some
-     * could not be set again: only the counts show them, and not for the indices of a feature.
+     * Why the indices must not keep their policies; empty if they may.
      *
-     * @param targets the new name of each index
+     * @param restored their names in the snapshot
+     * @param live the indices of the cluster
      */
-    public static Optional<Map<String, ManagedBy>> setLater(
-            RestoreSpec spec, Map<String, String> targets, Optional<Counts> counts) {
-        Map<String, ManagedBy> policies = new TreeMap<>();
-        if (spec.ignoreIndexSettings().stream().anyMatch(pattern -> Wildcards.match(pattern, PolicyState.POLICY))) {
-            return Optional.of(policies);
+    public static Optional<Obstacle> obstacle(RestoreSpec spec, Set<String> restored, Stream<String> live) {
+        if (!spec.keepsPolicies()
+                || spec.ignoreIndexSettings().stream()
+                        .anyMatch(pattern -> Wildcards.match(pattern, PolicyState.POLICY))) {
+            return Optional.empty();
         }
-        for (String index : targets.keySet()) {
-            Optional<IndexOrigin> origin =
-                    counts.map(all -> all.indices().get(index)).map(IndexCount::origin);
-            if (origin.isEmpty()) {
-                return Optional.empty();
-            }
-            origin.map(IndexOrigin::policy)
-                    .filter(policy -> !policy.isBlank())
-                    .ifPresent(policy -> policies.put(targets.get(index), new ManagedBy(policy, Map.of())));
+        List<String> results = wronglyTrusted(restored, live);
+        if (results.isEmpty()) {
+            return Optional.empty();
         }
-        return Optional.of(policies).filter(all -> spec.featureStates().stream().allMatch("none"::equals));
+        return Optional.of(new Obstacle(
+                RestoreReason.IndexConflict,
+                Message.of("ILM has made " + ShortList.of(results)
+                        + " from indices of this restore, and could delete one of them while it runs"),
+                ": create a new Restore, and set spec.lifecyclePolicies to Remove. Its result says how to resume them",
+                "Create a new Migration when ILM has finished on the source and the target has no such index. Or create it"
+                        + " with spec.ignoreIndexSettings: [" + PolicyState.POLICY + "], to copy without policies"));
     }
 
-    /** The indices that ILM would wrongly trust as results, if the restored ones had their policies from the start. */
-    public static List<String> wronglyTrusted(Set<String> restored, Stream<String> live) {
+    /** A shrunk index in the snapshot is complete. A downsampled one can lack documents. */
+    private static List<String> wronglyTrusted(Set<String> restored, Stream<String> live) {
         return Stream.concat(live, restored.stream().filter(name -> name.startsWith("downsample-")))
                 .filter(name -> !Collections.disjoint(IlmNames.earlier(name, false), restored))
                 .distinct()
