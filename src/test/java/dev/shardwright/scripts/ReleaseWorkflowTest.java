@@ -64,17 +64,17 @@ class ReleaseWorkflowTest {
     void failedPushOfTheChartFailsItsStep() throws IOException, InterruptedException {
         runner.program("helm", "echo 'Digest: sha256:abc'; echo 'Error: denied' >&2; exit 1");
 
-        assertThat(runStep("chart").code()).isNotZero();
+        assertThat(runStep("charts").code()).isNotZero();
     }
 
     @Test
     void chartStepReportsTheDigestOrFails() throws IOException, InterruptedException {
         runner.program("helm", "echo Pushed >&2");
-        assertThat(runStep("chart").code()).isNotZero();
+        assertThat(runStep("charts").code()).isNotZero();
 
         runner.program("helm", "echo 'Digest: sha256:abc' >&2");
-        assertThat(runStep("chart").code()).isZero();
-        assertThat(work.resolve("output")).hasContent("digest=sha256:abc");
+        assertThat(runStep("charts").code()).isZero();
+        assertThat(work.resolve("output")).hasContent("shardwright=sha256:abc\nshardwright-cluster=sha256:abc");
     }
 
     private Stream<JsonNode> jobsBefore(JsonNode job) {

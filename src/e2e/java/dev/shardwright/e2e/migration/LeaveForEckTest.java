@@ -99,7 +99,7 @@ class LeaveForEckTest {
 
     private static ManualPage page(TestNamespace namespace, String place) throws IOException {
         return ManualPage.read("docs/leave-for-eck.md")
-                .with("version: 9.5.3", "version: " + AVAILABLE.newest())
+                .withVersion(AVAILABLE.newest())
                 .with("count: 3", "count: 1")
                 .with(
                         "resources: {limits: {memory: 8Gi}}",

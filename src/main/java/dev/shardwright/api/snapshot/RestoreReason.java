@@ -272,7 +272,7 @@ public enum RestoreReason implements BackupReason {
                     Restore,
                     "Unknown",
                     "`status.record` was changed or removed, or is from a release that is too old",
-                    "do what the message says. Revert the settings of the restored indices yourself, for example their number of replicas")),
+                    "revert the settings of the restored indices yourself, for example their number of replicas, and delete the Restore. For a recovery, only delete it")),
     IndexReopened(
             Later,
             row(

@@ -187,9 +187,11 @@ final class PoolObjects {
         }
         String node = Names.node(origin.name(), pool.name(), 0);
         try {
-            return Optional.of(revision(pool))
-                    .filter(revision -> PodPrivilegeRule.isUndecided(cluster, pool, seen, revision))
-                    .flatMap(revision -> refusalOf(pool, revision))
+            Revision revision = revision(pool);
+            if (!PodPrivilegeRule.isUndecided(cluster, pool, seen, revision)) {
+                return Optional.empty();
+            }
+            return refusalOf(pool, revision)
                     .filter(Admission::isForAllClients)
                     .map(why -> new ApplyFailure(
                             ApplyFailure.Kind.Rejected, "Pod " + node, node + ": " + Admission.explained(why)));

@@ -187,9 +187,11 @@ final class CertificateManager {
     }
 
     private HttpSecret suppliedHttp(StoredCertificate own, Authorities authorities) {
+        if (!issuesHttp() && tls.trustSecrets().isEmpty()) {
+            return HttpSecret.of(own);
+        }
         return authorities
                 .trustedHttp()
-                .filter(unused -> issuesHttp() || !tls.trustSecrets().isEmpty())
                 .map(trusted -> HttpSecret.announcing(own, trusted))
                 .orElseGet(() -> HttpSecret.of(own));
     }

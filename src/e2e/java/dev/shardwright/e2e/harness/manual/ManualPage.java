@@ -24,6 +24,11 @@ public record ManualPage(String text) {
         return new ManualPage(text.replace(example, value));
     }
 
+    /** The page with this version of Elasticsearch in its manifests. */
+    public ManualPage withVersion(String version) {
+        return new ManualPage(text.replaceAll("version: [0-9]+\\.[0-9]+\\.[0-9]+", "version: " + version));
+    }
+
     /** The only block that contains these words. */
     public String block(String words) {
         List<String> found = BLOCK.matcher(text)

@@ -139,9 +139,9 @@ public record Authorities(
     /** An authority that stays is listed once, because another text restarts each Kibana. */
     private Optional<String> ofClients(
             Function<AuthorityPair, Optional<String>> ofPair, Function<Retired, Optional<String>> ofRetired) {
-        return Optional.of(together(Stream.of(ofPair.apply(current), next.flatMap(ofPair), previous.flatMap(ofRetired))
-                        .distinct()))
-                .filter(pems -> !pems.isEmpty());
+        String pems = together(Stream.of(ofPair.apply(current), next.flatMap(ofPair), previous.flatMap(ofRetired))
+                .distinct());
+        return pems.isEmpty() ? Optional.empty() : Optional.of(pems);
     }
 
     private static String together(Stream<Optional<String>> pems) {

@@ -114,9 +114,10 @@ public final class AuthoritiesSecret {
         }
         Optional<String> leaf = SecretData.text(Optional.of(secret), kind + LEAF + ".crt");
         Optional<String> key = SecretData.text(Optional.of(secret), kind + LEAF + ".key");
+        if (!checks.supplied(leaf, key, Optional.empty()).permanent().isEmpty()) {
+            return Optional.empty();
+        }
         return certificate(secret, kind + ".crt", checks)
-                .filter(unused ->
-                        checks.supplied(leaf, key, Optional.empty()).permanent().isEmpty())
                 .map(pem -> new Signer.WithoutKey(pem, new IssuedCertificate(leaf.orElseThrow(), key.orElseThrow())));
     }
 

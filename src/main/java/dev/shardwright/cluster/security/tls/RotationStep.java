@@ -1,6 +1,7 @@
 package dev.shardwright.cluster.security.tls;
 
 import dev.shardwright.cluster.security.tls.Authorities.Phase;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ public enum RotationStep {
                         context.replacesAll()
                                 ? successor(context, cluster)
                                 : before.current().inLayout(cluster, context.wanted(), context.checks(), context.now()),
-                        context.trigger().filter(unused -> !context.changesLayout()),
+                        context.changesLayout() ? Optional.empty() : context.trigger(),
                         context.now());
             case SwitchLeaves -> before.switched(context.now());
             case DropNext, DropPrevious -> before.settled();
