@@ -42,6 +42,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -91,6 +92,11 @@ public class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKube
     public Consumer<HasMetadata> onDelete = this::markDeleted;
     /** Called with a resource and the status that it is about to get. */
     public BiConsumer<HasMetadata, Object> beforeStatus = (resource, status) -> {};
+    /**
+     * Whether the writer of this status writes it again whenever the stored one differs. {@link StoredMessages} leaves its
+     * words alone, because a scrambled copy would differ for ever.
+     */
+    public Predicate<Object> isKeptUpToDate = status -> false;
     /** Called before the state of the cluster is looked up. */
     public Consumer<HasCluster> beforeLink = cluster -> {};
     /** Called with each object that a request has created or changed. */
@@ -343,7 +349,8 @@ public class FakeWorkflowKubernetes extends NoKubernetes implements WorkflowKube
         }
         write(resource, () -> {
             beforeStatus.accept(resource, status);
-            resource.setStatus(StoredMessages.write(status));
+            S stored = StoredMessages.write(status);
+            resource.setStatus(isKeptUpToDate.test(status) ? status : stored);
         });
     }
 

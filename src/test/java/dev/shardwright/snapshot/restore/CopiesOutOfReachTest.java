@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No search of a client finds an index that the operator makes for itself, and no role for other indices matches it. */
 class CopiesOutOfReachTest {
@@ -101,6 +103,33 @@ class CopiesOutOfReachTest {
 
         assertThat(world.cluster.indices).isEmpty();
         assertThat(world.cluster.streams).isEmpty();
+    }
+
+    /** Nothing else deletes the copies, so they must be gone when the Restore has ended or has lost its finalizer. */
+    @ParameterizedTest
+    @CsvSource({"Verified, false", "CountMismatch, false", "Verified, true", "CountMismatch, true"})
+    void aDrillLeavesNoCopyWhereverTheOperatorIsKilled(String result, boolean isDeleted) {
+        int killsWithCopies = 0;
+        for (int requests = 1; ; requests++) {
+            RestoreWorld world = drill();
+            if (result.equals("CountMismatch")) {
+                world.store("payroll", 1);
+            }
+            world.operator.stopAfterRequests(requests);
+            if (world.restoreUnchecked()) {
+                assertThat(world.succeeded().getReason()).isEqualTo(result);
+                assertThat(world.cluster.indices).isEmpty();
+                break;
+            }
+            killsWithCopies += world.cluster.indices.isEmpty() ? 0 : 1;
+
+            assertThat(isDeleted ? world.delete() : world.complete()).isTrue();
+
+            assertThat(world.cluster.indices)
+                    .as("killed after request %d", requests)
+                    .isEmpty();
+        }
+        assertThat(killsWithCopies).isPositive();
     }
 
     @Test

@@ -16,7 +16,6 @@ import dev.shardwright.api.snapshot.SnapshotStatus;
 import dev.shardwright.base.elasticsearch.answer.Done;
 import dev.shardwright.base.elasticsearch.answer.Outcome;
 import dev.shardwright.base.elasticsearch.answer.Reply;
-import dev.shardwright.base.elasticsearch.cluster.ShardRecovery;
 import dev.shardwright.base.elasticsearch.index.IndexApi.Deletion;
 import dev.shardwright.base.kubernetes.Origin;
 import dev.shardwright.base.kubernetes.Ownership;
@@ -112,6 +111,7 @@ final class Story extends ScheduleWorld {
         kubernetes.onCreate = this::create;
         kubernetes.onDelete = this::delete;
         kubernetes.beforeStatus = this::beforeStatus;
+        kubernetes.isKeptUpToDate = status -> status instanceof RestoreStatus report && report.finishedAt() == null;
         kubernetes.beforeLink = this::beforeRequests;
         cluster.add(new FakeIndex("orders-2026", "theirs", 1, Map.of()));
         addForeignSnapshot("orders-by-hand");
@@ -208,7 +208,12 @@ final class Story extends ScheduleWorld {
                     }
                 }
             }
-            case 7 -> scene.restores.removeIf(r -> random(3));
+            case 7 -> {
+                List<Restore> gone =
+                        scene.restores.stream().filter(r -> random(3)).toList();
+                gone.forEach(this::deleteCopies);
+                scene.restores.removeAll(gone);
+            }
             case 8 ->
                 scene.repository("clusterRef: {name: es}\nfs: {location: /backups}\n", random(2) ? "True" : "False");
             default -> {}
@@ -256,12 +261,7 @@ final class Story extends ScheduleWorld {
                 }
             } else if (restore.getStatus() != null && restore.getStatus().finishedAt() == null && random(3)) {
                 boolean proof = random(2);
-                Scene.end(
-                        restore,
-                        restore.getStatus().startedAt(),
-                        now.toString(),
-                        proof ? "True" : "False",
-                        proof ? "Verified" : "CountMismatch");
+                end(restore, proof ? "True" : "False", proof ? "Verified" : "CountMismatch");
                 if (proof) {
                     proven.add(name(restore));
                 }
@@ -290,9 +290,20 @@ final class Story extends ScheduleWorld {
 
     /** The Restore of a drill has restored an index. */
     private void restored(String name) {
-        FakeIndex index = cluster.add(new FakeIndex(TestCopies.ofDrill("drill-") + name, "u-" + name, 1, Map.of()));
-        index.source = Optional.of(new ShardRecovery.Source("backups", "taken", name));
-        index.remembered = true;
+        cluster.add(new FakeIndex(TestCopies.ofDrill("drill-") + name, "u-" + name, 1, Map.of()));
+    }
+
+    private void end(Restore restore, String succeeded, String reason) {
+        deleteCopies(restore);
+        Scene.end(restore, startedAt(restore), now.toString(), succeeded, reason);
+    }
+
+    /** A TestRestore deletes its copies before it ends, whatever the result, and before it gives up its finalizer. */
+    private void deleteCopies(Restore restore) {
+        if (TestCopies.areMadeBy(restore)
+                && cluster.indices.keySet().removeIf(index -> index.endsWith(name(restore)))) {
+            events.add(Event.SCRATCH_DELETED);
+        }
     }
 
     private String failureReason() {
@@ -427,12 +438,7 @@ final class Story extends ScheduleWorld {
 
         @Override
         public Reply<Outcome<Deletion>> deleteIndex(String name) {
-            assertThat(name).as("seed %s", story.seed).startsWith(TestCopies.ofDrill("drill-"));
-            assertThat(story.scene.restores.stream().filter(r -> name.endsWith(name(r))))
-                    .as("the drill is still running, seed %s", story.seed)
-                    .allMatch(Story::ended);
-            story.events.add(Event.SCRATCH_DELETED);
-            return super.deleteIndex(name);
+            throw new AssertionError("the schedule deletes index " + name + ", seed " + story.seed);
         }
     }
 
@@ -573,9 +579,7 @@ final class Story extends ScheduleWorld {
                 .forEach(s ->
                         s.setStatus(Scene.status(now.toString(), Scene.condition("Succeeded", "False", "Failed"))));
         isChanged = true;
-        scene.restores.stream()
-                .filter(r -> !ended(r))
-                .forEach(r -> Scene.end(r, startedAt(r), now.toString(), "False", "Failed"));
+        scene.restores.stream().filter(r -> !ended(r)).forEach(r -> end(r, "False", "Failed"));
         for (int i = 0; i < 40; i++) {
             reconcileIfDue();
         }
@@ -594,9 +598,7 @@ final class Story extends ScheduleWorld {
                         .filter(c -> !c.getMetadata().getOwnerReferences().isEmpty()))
                 .as("throw-away clusters in the end, seed %s", seed)
                 .isEmpty();
-        scene.restores.forEach(r -> assertThat(cluster.indices.keySet())
-                .as("restored indices in the end, seed %s", seed)
-                .noneMatch(index -> index.endsWith(name(r))));
+        assertThat(cluster.indices).as("indices in the end, seed %s", seed).containsOnlyKeys("orders-2026");
     }
 
     private Snapshot addForeignSnapshot(String name) {
