@@ -174,6 +174,7 @@ class OwnershipTest extends OperatorTest {
                         .withMetadata(labelled("es-nodes", Map.of()))
                         .withNewSpec()
                         .withNewPodSelector()
+                        .addToMatchLabels("app", "shop")
                         .endPodSelector()
                         .endSpec()
                         .build(),

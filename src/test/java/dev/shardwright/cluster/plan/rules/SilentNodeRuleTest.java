@@ -103,7 +103,7 @@ class SilentNodeRuleTest {
                 .answers(a -> a.without(NODE).draining(NODE))
                 .world(world -> world.annotateClaim(NODE, Labels.REPLACE_VOLUME, "true"));
 
-        assertThat(scene.node(NODE).toStatus().drained()).isNull();
+        assertThat(scene.node(NODE).toStatus().drained()).isFalse();
         assertThat(scene.node(NODE).message()).contains("has been silent");
     }
 
