@@ -66,6 +66,18 @@ class PodSecurityTest extends OperatorTest {
     }
 
     @Test
+    void priorityClassThatComesLaterDoesNotCostTheInitContainer() {
+        create("es", SHORTEST + "podTemplate: {spec: {priorityClassName: " + namespace + "}}");
+        patiently().until(() -> condition("es", "Stalled").getMessage().contains("no PriorityClass"));
+        assertThat(condition("es", "Stalled").getMessage()).startsWith("es-all-0: ");
+
+        server.kubectl("create", "priorityclass", namespace);
+        touch(live("es"), 1);
+
+        assertThat(raised(templateOtherThan(null))).hasSize(1);
+    }
+
+    @Test
     void previewAcceptsTheShortestManifestAndPutsTheRemedyFirstForAPrivilegedMode() {
         enforce("restricted");
 

@@ -102,6 +102,15 @@ class PlanExecutorTest {
         assertThat(live.getSpec().getTemplate()).isEqualTo(before);
     }
 
+    @Test
+    void secretsAreWrittenWhileAWebhookForPodsIsDown() {
+        answerForPods = Optional.of(new KubernetesClientException("failed calling webhook", 500, null));
+        scene.behind("data").wantsInPool("data", "podTemplate: {spec: {priorityClassName: high}}");
+
+        assertThat(act(scene, credentials())).extracting(ApplyFailure::kind).contains(ApplyFailure.Kind.Transient);
+        assertThat(secrets).isNotEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             serviceaccount "search" not found           | true
@@ -219,6 +228,12 @@ class PlanExecutorTest {
             if (answerForPods.isPresent()) {
                 throw answerForPods.get();
             }
+            return object;
+        }
+
+        @Override
+        public <T extends HasMetadata> T patchMetadata(
+                T object, Map<String, String> labels, Map<String, String> annotations) {
             return object;
         }
 
