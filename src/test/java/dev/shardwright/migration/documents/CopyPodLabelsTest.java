@@ -12,7 +12,7 @@ import dev.shardwright.simulation.VirtualClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CopyPodLabelsTest {
     private final FakeWorkflowKubernetes kubernetes =
             new FakeWorkflowKubernetes(new SimulatedOperator(new VirtualClock(), 1));
-    private final Migration migration = Serialization.unmarshal("""
+    private final Migration migration = new KubernetesSerialization().unmarshal("""
             metadata: {name: move, namespace: ns, uid: u1, labels: {part: shop}}
             spec:
               method: Documents
@@ -33,9 +33,10 @@ class CopyPodLabelsTest {
     private final CopyWorkers workers = new CopyWorkers(migration, kubernetes, new OperatorPod("ns", "operator"));
 
     CopyPodLabelsTest() {
-        kubernetes.add(Serialization.unmarshal(
-                "metadata: {name: operator, namespace: ns}\nspec: {containers: [{name: operator, image: 'op:1'}]}",
-                Pod.class));
+        kubernetes.add(new KubernetesSerialization()
+                .unmarshal(
+                        "metadata: {name: operator, namespace: ns}\nspec: {containers: [{name: operator, image: 'op:1'}]}",
+                        Pod.class));
     }
 
     @Test
@@ -60,8 +61,8 @@ class CopyPodLabelsTest {
             """)
     void labelIsLeftOutIfItWouldGetThePodsSelected(String version, String kind, String selector, boolean stays) {
         addTarget();
-        HasMetadata selecting = Serialization.unmarshal(
-                "apiVersion: %s\nkind: %s\nmetadata: {name: own, namespace: ns}\nspec: {selector: %s}"
+        HasMetadata selecting = new KubernetesSerialization()
+                .unmarshal("apiVersion: %s\nkind: %s\nmetadata: {name: own, namespace: ns}\nspec: {selector: %s}"
                         .formatted(version, kind, selector));
         kubernetes.add(selecting);
 
