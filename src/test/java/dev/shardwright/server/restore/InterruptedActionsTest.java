@@ -328,6 +328,9 @@ class InterruptedActionsTest {
     }
 
     private String restoreByResource(String more) {
+        // status.startedAt has whole seconds, and must be later than the saved step.
+        long saved = Instant.now().getEpochSecond();
+        site.until("the next second", () -> Instant.now().getEpochSecond() > saved);
         site.apply("Restore", "back", "snapshotRef: {name: all}\n" + more);
         // ILM can replace an index at any time, so the witness could not count it.
         site.until("the Restore", () -> site.get(Restore.class, "back").hasFinished());
